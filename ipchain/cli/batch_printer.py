@@ -6,15 +6,14 @@ from typing import Final
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import OutputOptions
-from ipchain.cli.play import FinishedComparison, FinishedRun, RunSettings
+from ipchain.cli.play import CleanPass, FinishedComparison, FinishedRun, RunOutcome, RunSettings
 from ipchain.cli.printer import RunPrinter, describe_transport
-from ipchain.report.alerts import find_run_alerts
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, TerminalRenderer
 from ipchain.report.github import list_annotations
-from ipchain.report.summary import RunVerdictName
 from ipchain.report.terminal import batch
 from ipchain.report.terminal.common_lines import format_reproduce_line
+from ipchain.report.verdict_names import RunVerdictName
 from ipchain.sentences.catalogue import ENGLISH, language_or_english
 from ipchain.simulator.plan import Plan, PlannedComparison
 from ipchain.version import VERSION
@@ -66,10 +65,15 @@ class BatchPrinter(RunPrinter):
         self._rows: list[batch.BatchRow] = []
         self._details: list[tuple[batch.BatchRow, Sequence[Block]]] = []
 
-    def print_run(self, finished_run: FinishedRun) -> None:
+    def print_run(self, finished_run: RunOutcome) -> None:
         """Print the row of a finished run, and keep its details for the conclusion."""
+        if isinstance(finished_run, CleanPass):
+            self._add_row(finished_run.row, [])
+            return
+        from ipchain.report.terminal.batch_details import build_run_row, format_held_limits  # noqa: PLC0415 - loads the summary
+
         run = finished_run.printable
-        row = batch.build_run_row(run)
+        row = build_run_row(run)
         if self._is_single_run:  # what `--quiet` prints of it depends on the exit code
             self._rows.append(row)
         else:
@@ -78,7 +82,7 @@ class BatchPrinter(RunPrinter):
             # Among several scenarios, a pass takes one line.
             is_over_seeds = self._run_counts[row.name] > 1 and len(self._run_counts) == 1
             if is_over_seeds and not self.output.quiet:
-                self.terminal.print_blocks(self._table.format_held_limits(run))
+                self.terminal.print_blocks(format_held_limits(run, self._table.indent))
         self.print_annotations(list_annotations(run.summary, finished_run.planned_run.scenario))
 
     def print_comparison(self, run_comparison: Callable[[], FinishedComparison]) -> FinishedComparison:
@@ -99,7 +103,7 @@ class BatchPrinter(RunPrinter):
         self._add_row(row, [*recorder.blocks, *comparison.closing_lines] if is_detailed else [])
         return comparison
 
-    def print_conclusion(self, finished: Sequence[FinishedRun], planned_count: int, exit_code: Exit) -> None:
+    def print_conclusion(self, finished: Sequence[RunOutcome], planned_count: int, exit_code: Exit) -> None:
         """Print the details of all runs and comparisons, the worst last, and the tally."""
         draw = self.terminal.print_blocks
         is_quiet_success = self.output.quiet and exit_code is Exit.SUCCESS
@@ -118,9 +122,11 @@ class BatchPrinter(RunPrinter):
         if self._rows and not is_quiet_success:
             draw(batch.conclude_batch(self._rows, exit_code.value, self._table_language))
 
-    def _conclude_quiet_run(self, finished: Sequence[FinishedRun], planned_count: int, exit_code: Exit) -> None:
+    def _conclude_quiet_run(self, finished: Sequence[RunOutcome], planned_count: int, exit_code: Exit) -> None:
         """Print what needs attention in a lone run. Its row stands in for a conclusion that the exit code omits."""
         for finished_run, row in zip(finished, self._rows, strict=True):
+            if isinstance(finished_run, CleanPass):
+                continue
             details = self._format_details(finished_run)
             if details and exit_code is Exit.SUCCESS:
                 details = [
@@ -134,13 +140,14 @@ class BatchPrinter(RunPrinter):
         super().print_conclusion(finished, planned_count, exit_code)
 
     def _format_details(self, finished_run: FinishedRun) -> list[Block]:
+        from ipchain.report.alerts import find_run_alerts  # noqa: PLC0415 - loads the summary
+        from ipchain.report.terminal.batch_details import format_run_details  # noqa: PLC0415 - likewise
+
         run = finished_run.printable
         if self.output.quiet and finished_run.exit_code is Exit.SUCCESS and not find_run_alerts(run.summary):
             return []
         names_seed = self._run_counts[run.summary.made_from.scenario] > 1
-        return batch.format_run_details(
-            run, verbose=0 if self.output.quiet else self.output.verbose, names_seed=names_seed
-        )
+        return format_run_details(run, verbose=0 if self.output.quiet else self.output.verbose, names_seed=names_seed)
 
     def _add_row(self, row: batch.BatchRow, details: Sequence[Block]) -> None:
         if not self._rows and not self.output.quiet:

@@ -5,20 +5,15 @@ ended before its first run. Otherwise a build server would show the green report
 """
 
 import os
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
-from ipchain.cli.play import FinishedComparison, FinishedRun
+from ipchain.cli.play import FinishedComparison, FinishedRun, RunOutcome
 from ipchain.errors import ComputerError, UsageError
 from ipchain.foundation.user_files import Output, check_outputs, may_write, recognise, write_files
-from ipchain.report.alerts import Alert, find_run_alerts
-from ipchain.report.document.blocks import Paragraph, Strong
-from ipchain.report.document.markdown import render_code_block, render_markdown
 from ipchain.report.github import append_job_summary, is_github_actions
-from ipchain.report.junit import JUnitSuite, format_command_junit, format_junit, merge_junit
-from ipchain.report.markdown import format_runs_markdown
 
 _is_junit_report: Final = recognise(r'\A(<\?xml[^>]*>)?\s*<testsuites( name="ipchain"|[^>]*/>)')
 """Recognises our report, and a placeholder without any suite."""
@@ -45,8 +40,13 @@ class CiReports:
         )
         self._is_checked = False
         self._has_job_summary = False
-        self.runs: list[FinishedRun] = []
+        self.runs: list[RunOutcome] = []
         self.comparisons: list[FinishedComparison] = []
+
+    @property
+    def is_wanted(self) -> bool:
+        """Whether there is any report to write."""
+        return bool(self._junit_file or self._markdown_file) or is_github_actions(os.environ)
 
     def check_files(self, *, force: bool) -> None:
         """Check the report files before the first run. Raises UsageError and ComputerError.
@@ -61,10 +61,15 @@ class CiReports:
 
         `problems` are errors of the command that belong to no run, and `details` is a text of several lines about them.
         """
-        errors = [Alert("command", is_error=True, message=problem) for problem in problems]
-        markdown = self._format_markdown(errors, details)
+        if not self.is_wanted:
+            return
+        from ipchain.cli.ci_formats import format_results_junit, format_results_markdown  # noqa: PLC0415 - loads the summary
+
+        runs = [run for run in self.runs if isinstance(run, FinishedRun)]
+        assert len(runs) == len(self.runs), "every run has a summary if a report is wanted"
+        markdown = format_results_markdown(runs, self.comparisons, problems, details)
         if self._junit_file is not None:
-            self._write_file(self._junit_file, self._format_junit(errors, details))
+            self._write_file(self._junit_file, format_results_junit(runs, self.comparisons, problems, details))
         if self._markdown_file is not None:
             self._write_file(self._markdown_file, markdown.encode())
         if is_github_actions(os.environ) and not self._has_job_summary:
@@ -82,37 +87,3 @@ class CiReports:
         # A refused file was reported by `check_files`, unless an earlier error ended the command.
         if self._is_checked or may_write(output, content):
             write_files({output: content}, force=self._is_checked)
-
-    def _format_junit(self, errors: Sequence[Alert], details: str) -> bytes:
-        suites = [
-            JUnitSuite(run.printable.summary, run.planned_run.scenario, run.printable.took_us, run.printable.reproduce)
-            for run in self.runs
-        ]
-        documents = [format_junit(suites), *(comparison.junit for comparison in self.comparisons)]
-        if errors:
-            documents.append(format_command_junit(errors, details))
-        return merge_junit(documents)
-
-    def _format_markdown(self, errors: Sequence[Alert], details: str) -> str:
-        sections = [_format_in_bold(error.message) for error in errors]
-        if details:
-            sections.append(render_code_block(details))
-        sections += map(_format_in_bold, self._describe_alerts())
-
-        if self.runs:
-            pages = [(run.printable.summary, run.printable.reproduce) for run in self.runs]
-            sections.append(format_runs_markdown(pages, self.runs[0].printable.language))
-
-        return "\n".join([*sections, *(comparison.markdown for comparison in self.comparisons)])
-
-    def _describe_alerts(self) -> Iterator[str]:
-        for run in self.runs:
-            origin = run.printable.summary.made_from
-            for alert in find_run_alerts(run.printable.summary):
-                yield f"{origin.scenario}, seed {origin.seed}: {alert.message}"
-        for comparison in self.comparisons:
-            yield from comparison.alerts
-
-
-def _format_in_bold(message: str) -> str:
-    return render_markdown([Paragraph(Strong(message))])

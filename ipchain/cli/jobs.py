@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from ipchain.cli.deadline import Deadline
-from ipchain.cli.play import FinishedRun, RunSettings, ShouldStop, run_and_save
+from ipchain.cli.play import RunOutcome, RunSettings, ShouldStop, run_and_save
 from ipchain.foundation.names import Micros
 from ipchain.report.folder_names import format_folder_name
 from ipchain.simulator.plan import Plan, PlannedRun
@@ -13,12 +13,12 @@ from ipchain.simulator.processes import ProcessPool, check_interrupt
 
 def run_in_processes(
     plan: Plan, settings: RunSettings, deadline: Deadline, should_stop: ShouldStop, jobs: int
-) -> Iterator[FinishedRun]:
+) -> Iterator[RunOutcome]:
     """Run the plan in `jobs` processes. After an interruption, the active runs end early and keep partial results."""
     # The keys are indices into the plan. The values of `waiting` and `running` are the names of the runs' folders.
     waiting = {index: format_folder_name(scenario.name, planned.seed) for index, (planned, scenario) in enumerate(plan)}
     running: dict[int, str] = {}
-    finished: dict[int, FinishedRun] = {}
+    finished: dict[int, RunOutcome] = {}
     next_to_yield = 0
 
     with ProcessPool(partial(_run_in_worker, settings), jobs) as workers:
@@ -57,6 +57,6 @@ def run_in_processes(
     yield from (finished[index] for index in sorted(finished))  # those that follow a run that never started
 
 
-def _run_in_worker(settings: RunSettings, task: tuple[PlannedRun, Micros | None]) -> FinishedRun:
+def _run_in_worker(settings: RunSettings, task: tuple[PlannedRun, Micros | None]) -> RunOutcome:
     planned, remaining_us = task
     return run_and_save(planned, settings, progress=lambda _progress: check_interrupt(), wall_time_us=remaining_us)

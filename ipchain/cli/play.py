@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import AbstractContextManager
 from dataclasses import replace
 from fractions import Fraction
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
@@ -13,32 +14,34 @@ from msgspec import Struct
 from ipchain.cli.deadline import Deadline
 from ipchain.cli.exit_codes import Exit
 from ipchain.foundation.names import Micros
-from ipchain.report.answers.causes import find_all_causes
+from ipchain.report.clean_pass import build_clean_row, has_findings
 from ipchain.report.document.blocks import Block
 from ipchain.report.folder import WriteOutcome
 from ipchain.report.progress import RunDisplay
-from ipchain.report.provenance import Stopwatch, format_command_for_summary
-from ipchain.report.run_files import write_run_folder
-from ipchain.report.summary import Summary
-from ipchain.report.terminal.printable import PrintableRun
-from ipchain.scenario.completing.questions import list_questions
+from ipchain.report.provenance import Stopwatch
+from ipchain.report.terminal.batch import BatchRow
+from ipchain.report.verdict_names import name_run_verdict
+from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.scenario.loader import load, load_for_real_time
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
-from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.plan import Plan, PlannedComparison, PlannedRun
-from ipchain.simulator.runner import Progress, RunObserver, Signatures, run
+from ipchain.simulator.runner import Progress, Result, RunObserver, Signatures, run
 from ipchain.simulator.transports import Speed, Transport, compute_budget_us
 
 if TYPE_CHECKING:
     from ipchain.report.comparison.conclusion import StoredConclusion
     from ipchain.report.comparison.summary import ComparisonSummary
+    from ipchain.report.terminal.printable import PrintableRun
 
 KeepTrace = Literal["all", "failures", "none"]
 
 
 class RunSettings(Struct, frozen=True):
-    """Settings for all runs of a command, as picklable values."""
+    """Settings for all runs of a command, as picklable values.
+
+    `needs_summary` is False if neither a folder nor any output needs more of a passing run than its verdict.
+    """
 
     runs_folder: Path
     signatures: Signatures
@@ -49,14 +52,32 @@ class RunSettings(Struct, frozen=True):
     transport: Transport = "simulated"
     speed: Speed = Fraction(1)
     searches_causes: bool = False
+    save: Literal["all", "failures"] = "all"
+    needs_summary: bool = True
 
 
 class FinishedRun(Struct, frozen=True):
-    """A finished, saved run: its plan, its data for the terminal (`printable`), and its exit code."""
+    """A finished run: its plan, its data for the terminal (`printable`), and its exit code."""
 
     planned_run: PlannedRun
-    printable: PrintableRun
+    printable: "PrintableRun"
     exit_code: Exit
+
+    @property
+    def folder(self) -> Path | None:
+        """The run's folder, or None if it was not saved."""
+        return self.printable.folder
+
+
+class CleanPass(Struct, frozen=True):
+    """A run that passed without findings, and got neither a summary nor a folder. `row` is all that is printed."""
+
+    row: BatchRow
+    exit_code: Exit = Exit.SUCCESS
+    folder: None = None
+
+
+RunOutcome = FinishedRun | CleanPass
 
 
 class FinishedComparison(Struct, frozen=True):
@@ -90,7 +111,7 @@ class RunBatch(Struct, frozen=True):
     stored_conclusion: "StoredConclusion | None" = None
 
 
-ShouldStop = Callable[[FinishedRun], bool]
+ShouldStop = Callable[[RunOutcome], bool]
 """Returns True if no more runs should start after this one."""
 
 ProgressDisplay = Callable[[PlannedRun], AbstractContextManager[RunDisplay]]
@@ -98,7 +119,7 @@ ProgressDisplay = Callable[[PlannedRun], AbstractContextManager[RunDisplay]]
 
 def run_sequentially(
     plan: Plan, settings: RunSettings, deadline: Deadline, should_stop: ShouldStop, progress_display: ProgressDisplay
-) -> Iterator[FinishedRun]:
+) -> Iterator[RunOutcome]:
     """Execute the runs one after another, showing progress, until `should_stop` says so or the deadline passes."""
     for planned, scenario in plan:
         if deadline.has_passed:
@@ -127,8 +148,8 @@ def run_and_save(
     writes: Callable[[Progress], None] | None = None,
     observer: RunObserver | None = None,
     wall_time_us: Micros | None = None,
-) -> FinishedRun:
-    """Run one scenario, evaluate it and save its folder. The scenario is loaded unless it is passed in.
+) -> RunOutcome:
+    """Run one scenario, evaluate it and save it as `settings.save` says. The scenario is loaded unless it is passed in.
 
     `wall_time_us` is the time left for the run; the scenario's own budget applies as well. `writes` is called when the
     run is over and its report is about to be written. The elapsed time in the result covers both.
@@ -140,7 +161,8 @@ def run_and_save(
     scenario = replace(scenario, seed=planned.seed)
 
     stopwatch = Stopwatch()
-    result = run(
+    simulate = partial(
+        run,
         scenario,
         signatures=settings.signatures,
         strict=settings.strict,
@@ -150,47 +172,28 @@ def run_and_save(
         speed=settings.speed,
         observer=observer,
     )
+
+    # Most runs pass, and a run without metrics is faster. Any other is then repeated with them, unless it would not
+    # repeat exactly, would run a plugin's code twice, or might not fit into the time budget again.
+    may_repeat = settings.transport == "simulated" and not scenario.plugins and wall_time_us is None
+    if settings.needs_summary or not may_repeat:
+        result = simulate()
+    else:
+        result = simulate(measured=False)
+        if find_run_exit_code(result) is Exit.SUCCESS and not has_findings(result):
+            return CleanPass(build_clean_row(result))
+        if not result.is_interrupted:
+            del result  # frees its trace
+            result = simulate()
+
     invocation = stopwatch.build_invocation(*settings.command)
     if writes is not None:
         writes(Progress(result.ended_at_us, scenario.duration_us, 0, 0, is_over=True))
 
-    is_interrupted = False
-    try:
-        causes = find_all_causes(RunFacts(result), searches=settings.searches_causes)
-    except KeyboardInterrupt:  # the run itself is complete, and is still saved
-        causes = ((),) * len(list_questions(scenario))
-        is_interrupted = True
+    with gc_paused():
+        from ipchain.cli.finishing import finish_run  # noqa: PLC0415 - a clean pass needs no reports
 
-    keep_trace = settings.keep_trace or ("failures" if is_ci() else "all")
-    saved = write_run_folder(
-        result,
-        settings.runs_folder,
-        invocation,
-        keep_trace=keep_trace == "all" or (keep_trace == "failures" and not result.ok),
-        language=settings.language,
-        causes=causes,
-    )
-
-    rerun_command = format_command_for_summary(saved.summary, planned.scenario)
-    if planned.allow_large:
-        rerun_command += " --allow-large"
-    if settings.searches_causes:
-        rerun_command += " --why"
-    elapsed_us = stopwatch.build_invocation().wall_time_us
-    display_data = PrintableRun(
-        saved.summary,
-        saved.folder,
-        saved.outcome,
-        rerun_command,
-        elapsed_us,
-        saved.language,
-        saved.diagram,
-        saved.data,
-        saved.ledger_data,
-        locate_scenario_file(planned.scenario, scenario),
-    )
-    exit_code = Exit.INTERRUPTED if is_interrupted else find_run_exit_code(saved.summary)
-    return FinishedRun(planned, display_data, exit_code)
+    return finish_run(planned, settings, result, invocation, stopwatch)
 
 
 def locate_scenario_file(name_or_path: str, scenario: Scenario) -> str:
@@ -200,13 +203,14 @@ def locate_scenario_file(name_or_path: str, scenario: Scenario) -> str:
     return str(stored_file) if folder.is_dir() and stored_file.is_file() else scenario.path
 
 
-def find_run_exit_code(summary: Summary) -> Exit:
+def find_run_exit_code(result: Result) -> Exit:
     """Return the exit code for the result of one run."""
-    if summary.ended == "interrupted":
+    verdict = name_run_verdict(result)
+    if result.is_interrupted:
         return Exit.INTERRUPTED
-    if summary.verdict == "does-not-hold":
+    if verdict == "does-not-hold":
         return Exit.FAILURE
-    if summary.verdict in ("not-tested", "nothing-to-judge") or summary.ended != "completed":
+    if verdict != "holds" or not result.is_complete:
         return Exit.NOT_TESTED
     return Exit.SUCCESS
 

@@ -12,15 +12,14 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.messages import print_message
 from ipchain.cli.next_steps import format_next_steps, list_next_steps
 from ipchain.cli.options import OutputOptions
-from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSettings, is_ci
+from ipchain.cli.play import CleanPass, FinishedComparison, RunBatch, RunOutcome, RunSettings, is_ci
 from ipchain.foundation.names import SECOND, Micros
 from ipchain.report import progress
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import TerminalRenderer, find_terminal_width, wrap_at_indentation
 from ipchain.report.folder import EDITED, WriteOutcome
 from ipchain.report.github import is_github_actions, list_annotations
-from ipchain.report.terminal.run import format_single_run
-from ipchain.report.terminal.verdict import format_conclusion
+from ipchain.report.terminal.batch import format_clean_pass
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_duration
 from ipchain.sentences.catalogue import ENGLISH, Language, language_or_english
@@ -123,8 +122,14 @@ class RunPrinter:
             sys.stderr, name, language, first_us=SECOND if is_watched else _UNATTENDED_PROGRESS_DELAY_US
         )
 
-    def print_run(self, finished_run: FinishedRun) -> None:
+    def print_run(self, finished_run: RunOutcome) -> None:
         """Print the verdicts of a finished run."""
+        if isinstance(finished_run, CleanPass):
+            (language,) = self._languages_by_scenario.values()
+            self.terminal.print_blocks(format_clean_pass(finished_run.row, language))
+            return
+        from ipchain.report.terminal.run import format_single_run  # noqa: PLC0415 - loads the summary
+
         run = finished_run.printable
         self.terminal.print_blocks(format_single_run(run, verbose=self.output.verbose))
         self.print_annotations(list_annotations(run.summary, finished_run.planned_run.scenario))
@@ -138,19 +143,20 @@ class RunPrinter:
         if is_github_actions(os.environ):
             TerminalRenderer(self.terminal.stream, colour=False).print_blocks(map(Paragraph, annotations))
 
-    def print_repetition(self, batch: RunBatch, folder: Path) -> None:
+    def print_repetition(self, batch: RunBatch, folder: Path | None) -> None:
         """If the batch repeats a stored run, print how the new folder compares with it."""
-        lines = [] if batch.compare_with_stored is None else list(batch.compare_with_stored(folder))
+        lines = list(batch.compare_with_stored(folder)) if batch.compare_with_stored and folder else []
         if lines and not self.output.quiet:
             self.print_lines([*lines, ""])
 
-    def print_conclusion(self, finished: Sequence[FinishedRun], planned_count: int, exit_code: Exit) -> None:
+    def print_conclusion(self, finished: Sequence[RunOutcome], planned_count: int, exit_code: Exit) -> None:
         """Print the closing lines: the number of runs not started, the overall verdict, and any next steps."""
         if len(finished) < planned_count:
             self.print_lines([f"not started: {planned_count - len(finished)} of {planned_count} runs"])
         is_quiet_success = self.output.quiet and exit_code is Exit.SUCCESS
-        if not finished or is_quiet_success:
+        if not finished or is_quiet_success or isinstance(finished[0], CleanPass):
             return
+        from ipchain.report.terminal.verdict import format_conclusion  # noqa: PLC0415 - loads the summary
 
         self.terminal.print_blocks(
             format_conclusion(finished[0].printable, exit_code.value, verbose=self.output.verbose)
@@ -163,8 +169,8 @@ class RunPrinter:
         self.terminal.print_blocks(Paragraph(line) if '{"' in line else wrap_at_indentation(line) for line in lines)
 
 
-def print_kept_edits(folder: Path, outcome: WriteOutcome) -> None:
+def print_kept_edits(folder: Path | None, outcome: WriteOutcome) -> None:
     """Say where a repeated run has put the files that the user had changed, if there were any. Also under --quiet."""
-    if outcome == "edited":
+    if folder and outcome == "edited":
         note = f"note: {folder} was written again; the files that you had changed are kept in {folder / EDITED}"
         print_message(escape_controls(note))

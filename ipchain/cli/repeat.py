@@ -55,6 +55,7 @@ class StoredRun:
             warnings = drop_single_seed_warning(warnings)
         print_warnings(warnings)
         settings = replace(settings, signatures=origin.signatures, transport=origin.transport, strict=summary.strict)
+        settings = replace(settings, save="all", needs_summary=True)  # the new folder is compared with this one
         stored_files = self._provenance.files_sha256
         for page_data_file in {FILE, COMPARISON_PAGE_DATA_FILE, ledgers.FILE} & stored_files.keys():
             language = self._files.read(page_data_file, msgspec.json.decode)["language"]

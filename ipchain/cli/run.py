@@ -6,6 +6,7 @@ from contextlib import AbstractContextManager, ExitStack, redirect_stdout
 from dataclasses import replace
 from fractions import Fraction
 from functools import partial
+from importlib import import_module
 from pathlib import Path
 from typing import Final
 
@@ -15,19 +16,19 @@ from ipchain.cli.deadline import Deadline, parse_time_budget, treat_termination_
 from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit, apply_exit_zero, pick_most_severe
 from ipchain.cli.json_output import print_json
+from ipchain.cli.messages import print_message
 from ipchain.cli.options import OutputOptions, check_jobs, check_seed
-from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunSettings, run_sequentially
+from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunOutcome, RunSettings, run_sequentially
 from ipchain.cli.printer import RunPrinter, print_kept_edits
 from ipchain.cli.run_modes import check_flags, check_live_runs
 from ipchain.cli.run_options import FileFlags, RunFlags, SelectionFlags
-from ipchain.cli.run_plan import print_plan
 from ipchain.cli.skipped_scenarios import print_skipped_scenarios
 from ipchain.cli.tool_inputs import ARCHIVES, Reproduction
 from ipchain.errors import UsageError
 from ipchain.foundation.folder_search import is_archive, is_stored_run
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link
 from ipchain.report.run_lookup import resolve_run_name
-from ipchain.report.summary import combine_summaries
+from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.sentences.amounts import format_count
 from ipchain.sentences.catalogue import parse_language
 from ipchain.sentences.visible_text import encode_json_file
@@ -101,6 +102,7 @@ def _run(
     budget_us = parse_time_budget(flags.time_budget) if flags.time_budget else None
     language = parse_language(files.lang) if files.lang else None
 
+    shows_summary = output.json or output.verbose > 0 or flags.searches_causes or reports.is_wanted
     command = ("ipchain", *sys.argv[1:])
     settings = RunSettings(
         files.runs_folder,
@@ -112,6 +114,8 @@ def _run(
         transport,
         speed,
         flags.searches_causes,
+        files.save,
+        needs_summary=files.save == "all" or shows_summary,
     )
 
     names = [resolve_run_name(name, files.runs_folder) for name in scenarios]
@@ -125,11 +129,15 @@ def _run(
     print_problems(check_flags(batches, flags, files), "text")
     check_live_runs(batches)
     if flags.dry_run:
+        from ipchain.cli.run_plan import print_plan  # noqa: PLC0415 - only for --dry-run
+
         return print_plan(batches, as_json=output.json)
 
     reports.check_files(force=files.force)
     before_runs()
-    prepare_runs_folder(files.runs_folder)
+    if comparisons or any(batch.settings.save == "all" for batch in batches):
+        prepare_runs_folder(files.runs_folder)
+        _import_reports()
     is_batch = len(planned) + len(comparisons) > 1
     if is_batch or (output.quiet and planned):
         printer: RunPrinter = BatchPrinter(output, planned, comparisons, batches[0].settings)
@@ -141,13 +149,14 @@ def _run(
     try:
         with treat_termination_as_interrupt(), _only_json_on_stdout(output):
             for result in _run_batches(batches, flags, Deadline.from_budget(budget_us), printer):
-                if isinstance(result, FinishedRun):
-                    finished.append(result)
-                    print_kept_edits(result.printable.folder, result.printable.outcome)
-                else:
+                if isinstance(result, FinishedComparison):
                     compared.append(result)
+                else:
+                    finished.append(result)
+                if isinstance(result, FinishedRun):
+                    print_kept_edits(result.folder, result.printable.outcome)
     finally:
-        _update_latest_link(finished, compared, files.runs_folder)
+        _update_latest_link([*finished, *compared], files.runs_folder)
 
     reports.write(list(_find_problems(reports, len(planned), len(comparisons), archives.values())))
     archive_codes = [archive.exit_code for archive in archives.values()]
@@ -158,16 +167,27 @@ def _run(
         printer.terminal.print_blocks(line for done in compared for line in done.closing_lines)
     printer.print_lines(line for archive in archives.values() for line in archive.format_conclusion())
     if output.json:
-        summaries = [done.printable.summary for done in finished]
-        if summaries:
-            print_json(encode_json_file(summaries[0] if len(planned) == 1 else combine_summaries(summaries)))
-        for comparison in compared:
-            print_json(encode_json_file(comparison.summary))
+        _print_summaries(finished, compared, len(planned))
     if files.open_page and code is not Exit.INTERRUPTED:
-        results = [(run_result.printable.folder, run_result.exit_code) for run_result in finished]
-        results += [(comparison.folder, comparison.exit_code) for comparison in compared]
-        _open_page(results)
+        _open_page([*finished, *compared])
     return code
+
+
+@gc_paused()
+def _import_reports() -> None:
+    """Import the code that saves and prints a run once, instead of in each worker. A clean pass needs none of it."""
+    for module in ("cli.finishing", "report.page.render", "report.terminal.run"):
+        import_module(f"ipchain.{module}")
+
+
+def _print_summaries(finished: Sequence[RunOutcome], compared: Sequence[FinishedComparison], run_count: int) -> None:
+    from ipchain.report.summary import combine_summaries  # noqa: PLC0415 - a clean pass has no summary
+
+    summaries = [run_result.printable.summary for run_result in finished if isinstance(run_result, FinishedRun)]
+    if summaries:
+        print_json(encode_json_file(summaries[0] if run_count == 1 else combine_summaries(summaries)))
+    for comparison in compared:
+        print_json(encode_json_file(comparison.summary))
 
 
 def _only_json_on_stdout(output: OutputOptions) -> AbstractContextManager[object]:
@@ -175,13 +195,16 @@ def _only_json_on_stdout(output: OutputOptions) -> AbstractContextManager[object
     return redirect_stdout(sys.stderr if output.json else sys.stdout)
 
 
-def _open_page(results: Sequence[tuple[Path, Exit]]) -> None:
+def _open_page(results: Sequence[RunOutcome | FinishedComparison]) -> None:
     """Open the report of the first run that did not pass, else that of the last run."""
     from ipchain.cli.report import try_open_in_browser  # noqa: PLC0415 - loads the code of comparisons
 
-    if not results:
+    saved = [(result.folder, result.exit_code) for result in results if result.folder]
+    if not saved:
+        if results:
+            print_message("note: no report to open: every run passed, and --save failures saved none")
         return
-    folder = next((folder for folder, code in results if code is not Exit.SUCCESS), results[-1][0])
+    folder = next((folder for folder, code in saved if code is not Exit.SUCCESS), saved[-1][0])
     try_open_in_browser(folder / PAGE)
 
 
@@ -219,7 +242,7 @@ def _refuse_changes(name: str, choice: SelectionFlags) -> None:
 
 def _run_batches(
     batches: Sequence[RunBatch], flags: RunFlags, deadline: Deadline, printer: RunPrinter
-) -> Iterator[FinishedRun | FinishedComparison]:
+) -> Iterator[RunOutcome | FinishedComparison]:
     """Run and print the batches in order, until an interruption, the deadline or `--fail-fast` stops them."""
     is_stopped = False
     for batch in batches:
@@ -228,7 +251,7 @@ def _run_batches(
         for result in _start_runs(batch.runs, batch.settings, flags, deadline, printer):
             yield result
             printer.print_run(result)
-            printer.print_repetition(batch, result.printable.folder)
+            printer.print_repetition(batch, result.folder)
             is_stopped |= flags.should_stop_after(result)
         for planned in batch.comparisons:
             from ipchain.cli.comparisons import ExecutionOptions, run_comparison  # noqa: PLC0415 - single runs do not need it
@@ -269,7 +292,7 @@ def _build_selection(choice: SelectionFlags) -> RunSelection:
 
 def _start_runs(
     planned: Plan, settings: RunSettings, flags: RunFlags, deadline: Deadline, printer: RunPrinter
-) -> Iterator[FinishedRun]:
+) -> Iterator[RunOutcome]:
     # Concurrent live runs would delay one another.
     default_jobs = 1 if settings.transport != "simulated" else count_usable_cpus()
     jobs = min(len(planned), flags.jobs or default_jobs)
@@ -281,7 +304,7 @@ def _start_runs(
 
 
 def _decide_exit_code(
-    finished: Sequence[FinishedRun],
+    finished: Sequence[RunOutcome],
     compared: Sequence[FinishedComparison],
     run_count: int,
     comparison_count: int,
@@ -316,8 +339,6 @@ def _find_problems(
             yield " ".join(archive.format_conclusion())
 
 
-def _update_latest_link(finished: Sequence[FinishedRun], compared: Sequence[FinishedComparison], runs: Path) -> None:
-    if compared:
-        update_latest_link(runs, compared[-1].folder.name)
-    elif finished:
-        update_latest_link(runs, finished[-1].printable.folder.name)
+def _update_latest_link(results: Sequence[RunOutcome | FinishedComparison], runs: Path) -> None:
+    if folders := [result.folder for result in results if result.folder]:
+        update_latest_link(runs, folders[-1].name)

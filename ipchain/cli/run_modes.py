@@ -22,6 +22,10 @@ def check_flags(batches: Sequence[RunBatch], flags: RunFlags, files: FileFlags) 
         if batch.comparisons:
             uses_by_mode["comparison"] = list(_find_comparison_uses(flags, files, has_single_runs=has_single_runs))
 
+        if files.save == "failures":
+            for uses in uses_by_mode.values():
+                uses.append(build_flag_use("--save.stored" if batch.compare_with_stored else "--save", "--save"))
+
         for mode, uses in uses_by_mode.items():
             warnings += find_problems(uses, mode)
             if batch.settings.transport != "simulated":

@@ -11,7 +11,7 @@ from ipchain.cli.options import AllowLarge, RunsFolder, flag
 from ipchain.foundation.choices import Signatures, Transport
 
 if TYPE_CHECKING:
-    from ipchain.cli.play import FinishedComparison, FinishedRun
+    from ipchain.cli.play import FinishedComparison, RunOutcome
 
 SCENARIO: Final = Group("Scenario", sort_key=0)
 OUTPUT: Final = Group("Output", sort_key=1)
@@ -125,7 +125,7 @@ class RunFlags:
         bool, flag("--exit-zero", group=_CI, help="Exit 0 whatever the verdict; 2, 4 and 70 remain.")
     ] = False
 
-    def should_stop_after(self, result: "FinishedRun | FinishedComparison") -> bool:
+    def should_stop_after(self, result: "RunOutcome | FinishedComparison") -> bool:
         """Return whether this result stops all further runs: an interruption, or a failure under `--fail-fast`."""
         return result.exit_code is Exit.INTERRUPTED or (self.fail_fast and result.exit_code is not Exit.SUCCESS)
 
@@ -147,6 +147,15 @@ class FileFlags:
         str, flag("--lang", group=OUTPUT, metavar="CODE", help="Report language: en or zh. Default: the scenario's.")
     ] = ""
     runs_folder: Annotated[RunsFolder, Parameter(group=OUTPUT)] = Path("runs")
+    save: Annotated[
+        Literal["all", "failures"],
+        flag(
+            "--save",
+            group=OUTPUT,
+            metavar="WHICH",
+            help="Which runs get a folder and a report. With failures, a run that passes gets none, and is faster.",
+        ),
+    ] = "all"
     trace: Annotated[
         Literal["all", "failures", "none"] | None,
         flag(

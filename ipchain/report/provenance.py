@@ -13,7 +13,7 @@ from datetime import UTC, datetime
 from pathlib import Path, PurePath
 from time import monotonic_ns
 from types import MappingProxyType
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from msgspec import Struct
 
@@ -21,7 +21,6 @@ from ipchain.foundation.folder_search import is_archive, is_stored_run
 from ipchain.foundation.user_files import PROVENANCE
 from ipchain.report.build import describe_python, find_commit, find_dependency_versions
 from ipchain.report.folder import FolderContents
-from ipchain.report.summary import Summary
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.redaction import redact_argument
 from ipchain.scenario.reading.translation import respell_override
@@ -29,6 +28,9 @@ from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
 from ipchain.version import VERSION, code_sha256
+
+if TYPE_CHECKING:
+    from ipchain.report.summary import Summary
 
 FORMAT: Final = "ipchain.provenance/1"
 
@@ -175,7 +177,7 @@ def format_reproduce_command(
     return shlex.join(arguments)
 
 
-def format_command_for_summary(summary: Summary, scenario: str) -> str:
+def format_command_for_summary(summary: "Summary", scenario: str) -> str:
     """Format the command that reproduces the run of this summary."""
     origin = summary.made_from
     if is_stored_run(Path(scenario)) or is_archive(Path(scenario)):

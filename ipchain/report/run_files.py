@@ -36,7 +36,6 @@ from ipchain.report.folder import (
 from ipchain.report.folder_names import RunIdentity, choose_folder
 from ipchain.report.junit import JUnitSuite, format_junit
 from ipchain.report.markdown import format_run_markdown
-from ipchain.report.page.render import render_run_page
 from ipchain.report.provenance import Invocation, append_provenance
 from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary, collect_run_inputs, summarise
 from ipchain.scenario.data.parsed_registers import ParsedRegister, encode_registers
@@ -127,6 +126,16 @@ class WrittenRun(Struct, frozen=True):
     ledger_data: Mapping[str, RunData] = {}
 
 
+class UnsavedRun(Struct, frozen=True):
+    """What the terminal and the CI reports need of a run without a folder."""
+
+    summary: Summary
+    language: Language
+    diagram: Diagram | None
+    data: RunData | ledgers.LedgersData
+    ledger_data: Mapping[str, RunData] = {}
+
+
 class _Pages(Struct, frozen=True):
     """The pages of a run by file name, and the data that they show. `ledger_data` is empty for a single ledger."""
 
@@ -183,6 +192,24 @@ def write_run_folder(
         return WrittenRun(target.folder, outcome, summary, language, diagram, pages.data, pages.ledger_data)
 
 
+@gc_paused()
+def summarise_unsaved_run(result: Result, language: Language | None, causes: Causes) -> UnsavedRun:
+    """Collect what the run's folder would show, but render no page and write no file."""
+    register_plugins(result.scenario.plugins)
+    language = language or language_or_english(result.scenario.language)
+    origin = collect_run_inputs(result, dump_resolved_yaml(result.scenario).encode())
+    run = RunFacts(result)
+    summary = summarise(result, origin, None, run, causes)
+    diagram = _draw_violation(result)
+    if not run.ledgers:
+        data = collect_run_data(result, summary, language, run, diagram)
+        return UnsavedRun(summary, language, diagram, data)
+
+    overview = ledgers.collect_ledgers_data(run, summary, language, diagram)
+    ledger_data = {name: data for name, _, data in _collect_each_ledger(run, summary, language, diagram)}
+    return UnsavedRun(summary, language, diagram, overview, ledger_data)
+
+
 def _try_render_pages(
     run: RunFacts, summary: Summary, language: Language
 ) -> tuple[_Pages, Diagram | None, Exception | None]:
@@ -209,6 +236,8 @@ def _render_single_ledger(run: RunFacts, summary: Summary, language: Language, d
 
 
 def _render_run_data(data: RunData, language: Language) -> dict[str, bytes]:
+    from ipchain.report.page.render import render_run_page  # noqa: PLC0415 - a run that is not saved has no page
+
     return {PAGE: render_run_page(data, language), FILE: encode_json_file(data, indented=False)}
 
 
@@ -219,14 +248,22 @@ def _render_several_ledgers(run: RunFacts, summary: Summary, language: Language,
     data = ledgers.collect_ledgers_data(run, summary, language, diagram)
     files = {PAGE: render_ledgers_page(data, language), ledgers.FILE: ledgers.encode_ledgers_data(data)}
     ledger_data = {}
-    for name, ledger_run in run.ledgers.items():
-        ledger_summary = summarise(ledger_run.result, summary.made_from, None, ledger_run)
-        ledger_diagram = diagram if diagram and diagram.ledger == name else None
-        ledger_data[name] = collect_run_data(ledger_run.result, ledger_summary, language, ledger_run, ledger_diagram)
+    for name, ledger_summary, page_data in _collect_each_ledger(run, summary, language, diagram):
+        ledger_data[name] = page_data
         ledger_files = _render_run_data(ledger_data[name], language)
         ledger_files[SUMMARY] = encode_json_file(ledger_summary)
         files |= {f"{ledgers.FOLDER}/{name}/{file}": content for file, content in ledger_files.items()}
     return _Pages(files, data, ledger_data)
+
+
+def _collect_each_ledger(
+    run: RunFacts, summary: Summary, language: Language, diagram: Diagram | None
+) -> Iterator[tuple[str, Summary, RunData]]:
+    for name, ledger_run in run.ledgers.items():
+        ledger_summary = summarise(ledger_run.result, summary.made_from, None, ledger_run)
+        ledger_diagram = diagram if diagram and diagram.ledger == name else None
+        data = collect_run_data(ledger_run.result, ledger_summary, language, ledger_run, ledger_diagram)
+        yield name, ledger_summary, data
 
 
 def _list_run_files(

@@ -44,6 +44,10 @@ from ipchain.report.scenario_warnings import ScenarioWarning, collect_warnings
 from ipchain.report.setup_summary import RunSetup, summarise_setup
 from ipchain.report.timeline.build import build_timeline
 from ipchain.report.timeline.model import Timeline
+from ipchain.report.verdict_names import CHECK_VERDICT_BY_FINDING as CHECK_VERDICT_BY_FINDING  # noqa: PLC0414 - part of this contract
+from ipchain.report.verdict_names import CheckVerdictName as CheckVerdictName  # noqa: PLC0414 - part of this contract
+from ipchain.report.verdict_names import RunVerdictName as RunVerdictName  # noqa: PLC0414 - part of this contract
+from ipchain.report.verdict_names import name_run_verdict
 from ipchain.report.vote_summary import LedgerVotes, summarise_votes
 from ipchain.scenario.completing.expected_values import name_limited_metric
 from ipchain.scenario.completing.guarantees import (
@@ -82,15 +86,6 @@ SIMULATED_NOTE: Final = "Simulated, no legal effect."
 TERRITORIAL_NOTE: Final = Section("ledgers")["territorial"]
 ASSUMED_LAW_NOTE: Final = Section("assumed")["note"]
 LIVE_NOTE: Final = "Live, not reproducible bit by bit; invented requests, no legal effect."
-
-CheckVerdictName = Literal["holds", "does-not-hold", "not-tested"]
-RunVerdictName = Literal[CheckVerdictName, "nothing-to-judge"]
-
-CHECK_VERDICT_BY_FINDING: Final[dict[Finding, CheckVerdictName]] = {
-    Finding.HOLDS: "holds",
-    Finding.DOES_NOT_HOLD: "does-not-hold",
-    Finding.NOT_TESTED: "not-tested",
-}
 
 _WORST_FIRST: Final[tuple[RunVerdictName, ...]] = ("does-not-hold", "not-tested", "holds", "nothing-to-judge")
 
@@ -461,7 +456,7 @@ def _summarise_ledger(run: RunFacts) -> LedgerRun:
         offices=tuple(office.code for office in scenario.offices),
         model=scenario.consensus.name,
         governance=scenario.governance.model,
-        verdict=CHECK_VERDICT_BY_FINDING[result.finding] if result.verdicts else "nothing-to-judge",
+        verdict=name_run_verdict(result),
         trace_sha256=result.digest,
         metrics=_summarise_metrics(result),
         requests=run.requests.counts,
@@ -501,7 +496,7 @@ def summarise(
         fits=measure_fits(result),
         registry=measure_registry(result),
         made_from=origin,
-        verdict=CHECK_VERDICT_BY_FINDING[result.finding] if result.verdicts else "nothing-to-judge",
+        verdict=name_run_verdict(result),
         strict=result.strict,
         ended=result.ended,
         ended_at_us=result.ended_at_us,

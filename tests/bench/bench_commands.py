@@ -26,6 +26,8 @@ PARTS = ("check", "comparison", "long")
 
 TIMED_PHASES = f"""
 import json, sys, time
+from importlib import import_module
+from importlib.util import find_spec
 import ipchain.cli.play, ipchain.experiment.runner
 from ipchain.__main__ import main
 
@@ -44,8 +46,9 @@ def timed(module, name):
 timed(ipchain.cli.play, "run")
 measure = "measure_run" if hasattr(ipchain.experiment.runner, "measure_run") else "measure"
 timed(ipchain.experiment.runner, measure)
-report = "write_run_folder" if hasattr(ipchain.cli.play, "write_run_folder") else "file_run"
-timed(ipchain.cli.play, report)
+saving = import_module("ipchain.cli.finishing" if find_spec("ipchain.cli.finishing") else "ipchain.cli.play")
+report = "write_run_folder" if hasattr(saving, "write_run_folder") else "file_run"
+timed(saving, report)
 code = main()
 with open("{PHASES_FILE}", "w") as file:
     json.dump([spent["run"] - spent[measure], spent[measure], spent[report]], file)

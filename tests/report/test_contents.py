@@ -149,7 +149,7 @@ def test_a_page_that_cannot_be_made_takes_nothing_else_with_it(tmp_path, monkeyp
     def broken(*_):
         raise InvariantViolation("report.planted")
 
-    monkeypatch.setattr("ipchain.report.run_files.render_run_page", broken)
+    monkeypatch.setattr("ipchain.report.page.render.render_run_page", broken)
     with pytest.raises(InvariantViolation, match=r"report\.planted") as raised:
         filed(result(), tmp_path, keep_trace=False)
 

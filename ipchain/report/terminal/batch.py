@@ -1,4 +1,4 @@
-"""Formats several runs and comparisons for the terminal: a line for each, the failures by run, and a tally."""
+"""Formats several runs and comparisons for the terminal: a line for each, and a tally."""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
@@ -7,17 +7,17 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.report.alerts import find_run_alerts
-from ipchain.report.answers.model import RegisterState, join_sentences, list_headline_sentences, list_reported_answers
+from ipchain.report.answers.model import RegisterState
 from ipchain.report.check_values import LABELS
 from ipchain.report.document.blocks import Block, HangingLine, Paragraph, StyledText
 from ipchain.report.document.terminal import BLANK, Tone, count_columns, pad_left, pad_right
-from ipchain.report.markdown import VERDICT_LABELS, describe_failure_counts, format_verdict
-from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary
-from ipchain.report.terminal.checks import VERDICT_TONES, format_diagram, format_run_checks, list_held_limits
-from ipchain.report.terminal.common_lines import VERDICT_WIDTH, flatten_title, format_heading
-from ipchain.report.terminal.notices import format_ledger_failure, list_caveats
-from ipchain.report.terminal.printable import PrintableRun
+from ipchain.report.terminal.common_lines import (
+    VERDICT_TONES,
+    VERDICT_WIDTH,
+    describe_unsaved,
+    format_verdict_line,
+)
+from ipchain.report.verdict_names import VERDICT_LABELS
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.sentence import Section, Sentence
 from ipchain.sentences.visible_text import escape_controls
@@ -39,7 +39,10 @@ class PlannedRow(Struct, frozen=True):
 
 
 class BatchRow(Struct, frozen=True, kw_only=True):
-    """A finished run or comparison. `label` is its verdict word, and `met_count` counts what holds of `total`."""
+    """A finished run or comparison. `label` is its verdict word, and `met_count` counts what holds of `total`.
+
+    `folder` is None for a run that was not saved; the row then shows `trace_sha256`, unless the run was live.
+    """
 
     label: str
     name: str
@@ -47,31 +50,14 @@ class BatchRow(Struct, frozen=True, kw_only=True):
     met_count: int
     total: int
     register: RegisterState
-    folder: Path
+    folder: Path | None
     is_under_assumed_law: bool
     is_comparison: bool = False
+    trace_sha256: str = ""
 
-
-def build_run_row(run: PrintableRun) -> BatchRow:
-    """Build the row of a run."""
-    summary = run.summary
-    counts = summary.expectations
-    return BatchRow(
-        label=format_verdict(summary),
-        name=summary.made_from.scenario,
-        seeds=(summary.made_from.seed,),
-        met_count=counts.holds,
-        total=counts.holds + counts.does_not_hold + counts.not_tested,
-        register=_find_register_state(summary),
-        folder=run.folder,
-        is_under_assumed_law=ASSUMED_LAW_NOTE in summary.note,
-    )
-
-
-def _find_register_state(summary: Summary) -> RegisterState:
-    if summary.answer is not None:
-        return summary.answer.register
-    return "broken" if summary.has_failed else "whole"
+    def describe_location(self, language: Language) -> str:
+        """Name the folder, or say that there is none."""
+        return str(self.folder) if self.folder else describe_unsaved(self.trace_sha256, language)
 
 
 def _choose_tone(label: str) -> Tone:
@@ -91,6 +77,7 @@ class BatchTable:
         self._language = language
         has_checks = all(row.has_checks for row in plan)
         self._verdict_width = VERDICT_WIDTH if has_checks else len(VERDICT_LABELS["nothing-to-judge"])
+        self.indent = " " * self._verdict_width + _GAP
         self._seed_width = self._measure("head-seed", (self._format_seeds(row.seeds) for row in plan))
         self._met_width = self._measure("head-met", (self._format_met(row.total, row.total) for row in plan))
 
@@ -116,15 +103,9 @@ class BatchTable:
                 StyledText(pad_right(row.label, self._verdict_width) + _GAP, _choose_tone(row.label)),
                 self._align(name, self._format_seeds(row.seeds), self._format_met(row.met_count, row.total)) + _GAP,
                 StyledText(pad_right(ledger, _LEDGER_WIDTH) + _GAP, "faint" if is_whole else "bad"),
-                StyledText(str(row.folder), "faint"),
+                StyledText(row.describe_location(self._language), "faint"),
             )
         )
-
-    def format_held_limits(self, run: PrintableRun) -> Iterator[HangingLine]:
-        """Format a line for each limit that holds, to stand below the run's row."""
-        indent = " " * self._verdict_width + _GAP
-        for check in list_held_limits(run.summary):
-            yield HangingLine(indent, check.describe_values(run.language))
 
     def _align(self, name: str, seeds: str, met: str) -> str:
         return _GAP.join(
@@ -152,53 +133,6 @@ def _shorten(name: str, width: int) -> str:
 # ---- below the table ----------------------------------------------------------------------------
 
 
-def format_run_details(run: PrintableRun, *, verbose: int, names_seed: bool) -> list[Block]:
-    """Format what a run's row cannot show, under its name and title. Empty if nothing needs attention.
-
-    That is its unmet checks, violations, notices and alerts. `verbose` adds its answer and all other checks.
-    """
-    summary = run.summary
-    blocks = [*(_format_answer(run) if verbose else ()), *format_run_checks(run, verbose=verbose)]
-    if run.diagram and verbose:
-        blocks += format_diagram(run.diagram, run.language)
-    blocks += _format_notices(run, verbose=verbose)
-    for alert in find_run_alerts(summary):
-        blocks.append(HangingLine("  ", StyledText(alert.message, "doubt" if alert.is_error else "bad")))
-    if not blocks:
-        return []
-
-    title = flatten_title(summary.title, run.language)
-    seed = f" · {LABELS('seed', seed=summary.made_from.seed).text(run.language)}" if names_seed else ""
-    return [format_heading(summary.made_from.scenario + seed, f" · {title}"), *blocks]
-
-
-def _format_notices(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
-    """Format what no check shows: a stall or an overload, faults that hit nothing, and suspended expectations."""
-    summary = run.summary
-    notices = [*list_caveats(run), *map(run.translate_remark, summary.notices)]
-    if summary.setup is not None:
-        remarks = summary.setup.expectation_remarks
-        if not verbose:  # the answer has them
-            remarks += summary.setup.missed_faults
-        notices += (remark.in_language(run.language) for remark in remarks)
-
-    if not verbose and _find_register_state(summary) in {"whole", "stalled"}:
-        yield from (HangingLine("  ", line.text) for line in format_ledger_failure(run))
-    yield from (HangingLine("  ", StyledText(notice, "doubt")) for notice in dict.fromkeys(notices))
-
-
-def _format_answer(run: PrintableRun) -> Iterator[Block]:
-    """Format the headline of the answer, with its first ground and its caveats."""
-    answer = run.summary.answer
-    if answer is None:
-        return
-    headline = join_sentences(list_headline_sentences(answer), run.language)
-    yield HangingLine("  ", StyledText(headline, "" if answer.register == "whole" else "bad"))
-    grounds = [ground for question in list_reported_answers(answer) for ground in question.because]
-    for note in (*grounds[:1], *answer.left_out, *answer.remarks):
-        yield HangingLine("  ", StyledText(note.in_language(run.language), "faint"))
-
-
 def rank_by_verdict(row: BatchRow) -> int:
     """Return a sort key that puts the worst verdict last, next to the tally."""
     return -_WORST_FIRST.index(row.label)
@@ -211,6 +145,14 @@ def format_assumed_law(rows: Iterable[BatchRow], language: Language) -> Iterator
         yield HangingLine("", StyledText(f"{name}: {mark}", "doubt"))
 
 
+def format_clean_pass(row: BatchRow, language: Language) -> Iterator[Block]:
+    """Format a lone run that has only a row, as the verdict line of any other."""
+    say = Section("run-view")
+    tally = say("expectations-hold", count=row.met_count, total=row.total) if row.total else say("only-invariants")
+    yield from format_assumed_law((row,), language)
+    yield format_verdict_line(row.label, "good", f"{tally.text(language)} · {row.describe_location(language)}", None)
+
+
 def conclude_batch(rows: Sequence[BatchRow], exit_code: int, language: Language) -> Iterator[Block]:
     """Format the worst verdict, how many have it, and how the others ended. Then count the runs' failed ledgers."""
     label = min((row.label for row in rows), key=_WORST_FIRST.index)
@@ -220,8 +162,10 @@ def conclude_batch(rows: Sequence[BatchRow], exit_code: int, language: Language)
 
     runs = [row for row in rows if not row.is_comparison]
     states: Counter[str] = Counter(row.register for row in runs if row.register != "whole")
-    if failures := describe_failure_counts(states, len(runs), language):
-        yield HangingLine("", StyledText(failures, "bad"))
+    if states:
+        from ipchain.report.markdown import describe_failure_counts  # noqa: PLC0415 - loads the summary
+
+        yield HangingLine("", StyledText(describe_failure_counts(states, len(runs), language), "bad"))
 
 
 def _count_verdicts(rows: Sequence[BatchRow], label: str) -> Sentence:

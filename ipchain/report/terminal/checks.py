@@ -8,19 +8,12 @@ from ipchain.problems import OVERRIDE_SOURCE
 from ipchain.report.check_values import LABELS, LabelledValue, label_values
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, SpreadLine, StyledText
 from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, Tone, pad_right
-from ipchain.report.markdown import VERDICT_LABELS
-from ipchain.report.summary import Judged, RunVerdictName, Summary, shows_violation
-from ipchain.report.terminal.common_lines import format_label
+from ipchain.report.summary import Judged, Summary, shows_violation
+from ipchain.report.terminal.common_lines import VERDICT_TONES, format_label
 from ipchain.report.terminal.printable import PrintableRun
+from ipchain.report.verdict_names import VERDICT_LABELS
 from ipchain.scenario.sections.expectations import decides_verdict
 from ipchain.sentences.catalogue import ENGLISH, Language
-
-VERDICT_TONES: Final[dict[RunVerdictName, Tone]] = {
-    "holds": "good",
-    "does-not-hold": "bad",
-    "not-tested": "doubt",
-    "nothing-to-judge": "doubt",
-}
 
 _DIAGRAM_TONES: Final[dict[str, Tone]] = {"": "", "fault": "doubt", "lie": "doubt", "violation": "bad"}
 

@@ -6,8 +6,17 @@ from typing import Final
 from ipchain.report.document.blocks import Content, HangingLine, Paragraph, StyledText
 from ipchain.report.document.terminal import Tone, pad_right
 from ipchain.report.folder import PAGE
+from ipchain.report.verdict_names import RunVerdictName
 from ipchain.sentences.catalogue import Language
+from ipchain.sentences.sentence import Section
 from ipchain.sentences.translation import translate_text
+
+VERDICT_TONES: Final[dict[RunVerdictName, Tone]] = {
+    "holds": "good",
+    "does-not-hold": "bad",
+    "not-tested": "doubt",
+    "nothing-to-judge": "doubt",
+}
 
 VERDICT_WIDTH: Final = len("NOT TESTED")
 """The width of a verdict, and of the labels of the commands below the last one."""
@@ -32,6 +41,12 @@ def format_verdict_line(label: str, tone: Tone, tally: str, folder: Path | None)
     """Format the verdict. It ends in the path of the report, if a folder was written."""
     location = (" · ", StyledText(str(folder / PAGE), "accent")) if folder else ""
     return Paragraph((format_label(label, tone), tally, location))
+
+
+def describe_unsaved(trace_sha256: str, language: Language) -> str:
+    """Say that a run has no folder, and give the start of its trace hash. A live run has none."""
+    key = "not-saved-trace" if trace_sha256 else "not-saved"
+    return Section("run-view")(key, trace=trace_sha256[:12]).text(language)
 
 
 def format_command(label: str, command: str, exit_code: int | None = None) -> Paragraph:

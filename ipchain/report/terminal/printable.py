@@ -18,14 +18,15 @@ from ipchain.sentences.models import BEYOND_LINK_BOUND
 class PrintableRun(Struct, frozen=True):
     """A finished run, with all that the terminal prints about it.
 
-    `outcome` tells how its folder was written, and `reproduce` is the command that repeats it. `language` is that of
-    the HTML report, and the answer is printed in it too. `diagram` has the messages that led to a violation.
+    `folder` is None if it was not saved, `outcome` tells how the folder was written, and `reproduce` is the command
+    that repeats it. `language` is that of the HTML report, and the answer is printed in it too. `diagram` has the
+    messages that led to a violation.
     `data` is what the HTML report shows, and `ledger_data` what the pages of several ledgers show, by name.
     `scenario_file` is the file to which the lines of checks refer.
     """
 
     summary: Summary
-    folder: Path
+    folder: Path | None
     outcome: WriteOutcome
     reproduce: str
     took_us: Micros

@@ -26,7 +26,8 @@ from ipchain.report.markdown import format_run_markdown, format_runs_markdown, l
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_files import write_run_folder
 from ipchain.report.summary import collect_run_inputs, summarise
-from ipchain.report.terminal.batch import build_run_row, conclude_batch
+from ipchain.report.terminal.batch import conclude_batch
+from ipchain.report.terminal.batch_details import build_run_row
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.run import format_single_run
 from ipchain.report.terminal.verdict import format_conclusion

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from ipchain.report.markdown import DIFFERENCES, EARLY_END_MESSAGES
 from ipchain.report.summary import Differs
-from ipchain.report.terminal.batch import format_run_details
+from ipchain.report.terminal.batch_details import format_run_details
 from ipchain.report.terminal.header import format_header
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.run import format_single_run

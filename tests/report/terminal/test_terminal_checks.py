@@ -10,7 +10,8 @@ from msgspec.structs import replace
 from ipchain.analysis.checkers.verdict import CheckValues
 from ipchain.report.document.terminal import TerminalRenderer, count_columns
 from ipchain.report.markdown import EARLY_END_MESSAGES
-from ipchain.report.terminal.batch import BatchRow, BatchTable, PlannedRow, conclude_batch, format_run_details
+from ipchain.report.terminal.batch import BatchRow, BatchTable, PlannedRow, conclude_batch
+from ipchain.report.terminal.batch_details import format_run_details
 from ipchain.report.terminal.checks import format_checks_section
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.sentences.localized import LocalizedText
