@@ -26,7 +26,7 @@ from ipchain.scenario.loader import load, load_for_real_time
 from ipchain.scenario.model import Scenario
 from ipchain.sentences.catalogue import Language
 from ipchain.simulator.plan import Plan, PlannedComparison, PlannedRun
-from ipchain.simulator.runner import Progress, Result, RunObserver, Signatures, run
+from ipchain.simulator.runner import Progress, Result, RunObserver, Signatures, add_measurements, run
 from ipchain.simulator.transports import Speed, Transport, compute_budget_us
 
 if TYPE_CHECKING:
@@ -182,7 +182,9 @@ def run_and_save(
         result = simulate(measured=False)
         if find_run_exit_code(result) is Exit.SUCCESS and not has_findings(result):
             return CleanPass(build_clean_row(result))
-        if not result.is_interrupted:
+        if result.is_interrupted:
+            result = add_measurements(result)
+        else:
             del result  # frees its trace
             result = simulate()
 

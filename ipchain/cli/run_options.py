@@ -155,6 +155,7 @@ class FileFlags:
             metavar="WHICH",
             help="Which runs get a folder and a report. With failures, a run that passes gets none, and is faster.",
         ),
+        Parameter(env_var="IPCHAIN_SAVE_RUNS"),  # IPCHAIN_SAVE names a file for `explore`
     ] = "all"
     trace: Annotated[
         Literal["all", "failures", "none"] | None,

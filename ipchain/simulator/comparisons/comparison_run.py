@@ -139,7 +139,7 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
     was_late = result.live is not None and result.live.lateness.exceeds_allowance
     requested = interop_metrics.find_requested_metrics(result.scenario, (figure.metric for figure in task.metrics))
     skipped = interop_metrics.RULES.keys() - requested  # each reads the whole trace again
-    measured = result if was_late else _add_measurements(result, warm_up_us, skipped)
+    measured = result if was_late else add_measurements(result, warm_up_us, skipped)
     facts = RunFacts(measured)
     readings = _take_readings(facts, task, was_late=was_late)
 
@@ -225,7 +225,7 @@ def list_cell_questions(cell: Scenario) -> tuple[Question, ...]:
     return tuple(Question("decision", proposal=motion_id) for motion_id in motion_ids[-_MAX_INFERRED_QUESTIONS:])
 
 
-def _add_measurements(result: Result, warm_up_us: Micros, skipped: Collection[str]) -> Result:
+def add_measurements(result: Result, warm_up_us: Micros, skipped: Collection[str]) -> Result:
     """Add the measurements taken after this warm-up, so that answers show the same values as the tables."""
     scenario = replace(result.scenario, warm_up_us=warm_up_us)
     records = result.trace.compact
@@ -234,7 +234,7 @@ def _add_measurements(result: Result, warm_up_us: Micros, skipped: Collection[st
         measurements = measure_links(scenario, records)
     else:
         measurements = measure_run(scenario, records, folds, in_detail=False, skipped=skipped)
-    parts = {name: _add_measurements(part, warm_up_us, skipped) for name, part in result.parts.items()}
+    parts = {name: add_measurements(part, warm_up_us, skipped) for name, part in result.parts.items()}
     return replace(result, scenario=scenario, measurements=tuple(measurements), parts=parts)
 
 
