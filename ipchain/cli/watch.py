@@ -19,6 +19,7 @@ from ipchain.cli.ci_reports import CiReports
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.messages import print_message
 from ipchain.cli.options import OutputOptions
+from ipchain.cli.play import FinishedRun
 from ipchain.cli.run import run_scenarios
 from ipchain.cli.run_options import FileFlags, RunFlags, SelectionFlags
 from ipchain.errors import UsageError
@@ -136,7 +137,8 @@ class _OwnFolders:
 
     def add_new(self, reports: CiReports) -> None:
         """Remember the files of each folder that did not exist before these runs."""
-        writes = [(run.printable.folder, run.printable.outcome) for run in reports.runs]
+        runs = [run for run in reports.runs if isinstance(run, FinishedRun)]
+        writes = [(run.folder, run.printable.outcome) for run in runs if run.folder]
         writes += [(comparison.folder, comparison.outcome) for comparison in reports.comparisons]
         for folder, outcome in writes:
             if outcome in {"new", "beside"}:
