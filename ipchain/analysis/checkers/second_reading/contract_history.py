@@ -149,6 +149,7 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
         digest = identity.extract_of or digest_terms(act)
         contract = Contract(event.entry, get_contract_name(case), (), digest, getattr(act, "signed_on", 0) or case.day)
         contract.right = act.right if case.slice or not isinstance(act, acts.Assign) else case.record.name
+        contract.refused_day = _find_refused_day(case)
         contract.owners = case.record.owners
         contract.sale_count = len(history.sales)
         changes = case.book.owner_changes.get(case.original_record.name, ())
@@ -168,6 +169,15 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
     )
     history.keys.add(contract.key)
     history.recordals.add(event.entry)
+
+
+def _find_refused_day(case: EntryContext) -> int:
+    """Find `Contract.refused_day` at the contract's first entry."""
+    if case.stated_signing_day or not case.book.resolves_scope:
+        return 0
+    first_request = (case.reading.refiled_grant or case).first_request
+    grants = list_refused_requests(get_contract_name(case), {first_request}, case.record, case.book)
+    return grants[0].stated_day if grants else 0
 
 
 def _note_pledgors_divisions(act: acts.Pledge, case: EntryContext) -> None:

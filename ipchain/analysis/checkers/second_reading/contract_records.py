@@ -55,6 +55,8 @@ class Contract(Struct):
     """If each register has its own title: how many changes of owner were entered before its first recordal."""
     right: str = ""
     """The right that its first request named, or that it was routed to."""
+    refused_day: int = 0
+    """The day of signing that its first request stated, if that was refused and one without a day was entered."""
 
     @property
     def asked_offices(self) -> set[OfficeId]:
@@ -104,6 +106,8 @@ class ChangeRequest(NamedTuple):
     """Those that had a freezing order, a seizure or an insolvency at the time."""
     reason: str
     territory: tuple[OfficeId, ...] = ()
+    signed_on: int = 0
+    inherited: bool = False
 
 
 class OwnerChange(Struct, eq=False):

@@ -84,6 +84,7 @@ def _read_dealing(
     act: Dealing, case: EntryContext, variants: list[EntryContext]
 ) -> tuple[Dealing | Record, ContractReading]:
     contract = case.first_slice.reading.contract if case.first_slice else _find_contract(act, case)
+    contract = contract or _find_refiled_licence(act, case)
     if contract is None:
         return act, ContractReading(act, refiled_grant=_find_refiled_grant(act, case))
     if _differs(act, contract, case):
@@ -142,6 +143,19 @@ def _find_contract(act: Dealing, case: EntryContext) -> Contract | None:
         if not is_over and not _is_new_grant(act, contract, case):
             return contract
     return None
+
+
+def _find_refiled_licence(act: Dealing, case: EntryContext) -> Contract | None:
+    """Find the licence that was refused with this request's terms and day, and that was then entered without a day."""
+    day = case.stated_signing_day
+    if not isinstance(act, License) or not day or case.identity.contract or case.first_slice:
+        return None
+    if case.record.name.partition("/")[0] not in case.book.refused_grant_requests:
+        return None
+    contracts = [
+        contract for contract in list_contracts(case) if contract.refused_day == day and not contract.stated_day
+    ]
+    return next(iter(_select_with_terms(act, contracts, case)), None)
 
 
 def _find_refiled_grant(act: Dealing, case: EntryContext) -> RefusedGrant | None:
@@ -231,7 +245,7 @@ def _was_sold_back(act: Assign, contract: Contract, case: EntryContext) -> bool:
     From 2027-06, it must end with one that was signed on the contract's day: after a later one, that day is past.
     """
     if case.book.resolves_scope and not case.book.has_one_title:
-        return _was_sold_back_anywhere(act, contract, case)
+        return owner_changes.was_sold_back(act, contract.key, contract.stated_day, case)
     records = list_descendants(case.original_record, case.book) if _names_its_object(act) else _list_meant(act, case)
     for record in records:
         acquirers: set[str] = set()
@@ -243,22 +257,6 @@ def _was_sold_back(act: Assign, contract: Contract, case: EntryContext) -> bool:
                 acquirers.add(sale.assignee)
         if act.assignor in acquirers:
             return True
-    return False
-
-
-def _was_sold_back_anywhere(act: Assign, contract: Contract, case: EntryContext) -> bool:
-    """Answer `_was_sold_back` from the contracts as they were written, since each register divides by itself."""
-    acquirers: set[str] = set()
-    for change in owner_changes.list_entered_changes(case):
-        sale = change.act
-        is_elsewhere = act.territory and sale.territory and set(act.territory).isdisjoint(sale.territory)
-        if contract.key in change.entries:
-            acquirers.add(act.assignee)
-        elif sale.assignor in acquirers and not is_elsewhere and classes_overlap(act.part_of, sale.part_of):
-            if sale.assignee != act.assignor:
-                acquirers.add(sale.assignee)
-            elif change.contract_day == contract.stated_day:
-                return True
     return False
 
 

@@ -103,6 +103,8 @@ def _note_change(change: OwnerChange, scoped_act: acts.Assign, case: EntryContex
         frozenset(barred_offices),
         case.event.reason,
         scoped_act.territory,
+        scoped_act.signed_on,
+        scoped_act.inherited,
     )
     if case.office not in change.recorded_at:
         change.requests[case.office] = request

@@ -54,6 +54,10 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
     for change in equal_changes if identity.first_reference else ():
         if identity.first_reference in change.first_references:
             return change
+    if case.stated_signing_day and case.book.resolves_scope:
+        for change in sorted(equal_changes, key=lambda change: change.number):
+            if _repeats_refiled_change(act, change, case):
+                return change
     if case.stated_signing_day and contract:
         return next((change for change in changes if contract.key in change.entries), None)
     if case.stated_signing_day:
@@ -63,9 +67,7 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
             (change for change in refused_changes if (list_terms(change.act), change.act.signed_on) == terms), None
         )
 
-    named_case = replace(case, record=case.book.records.get(act.right, case.record))
-    is_resolved = case.slice or (case.book.resolves_scope and not case.is_accepted)
-    classes = set(state_scope(act, named_case if is_resolved else case).part_of)
+    classes = _find_requested_classes(act, case)
     for change in sorted(equal_changes, key=lambda change: (not change.entries, change.number)):
         # A copy is for no contract of which this office has had another copy.
         has_request = identity.first_reference and case.office in change.requests
@@ -78,6 +80,45 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
             if not is_entered_here and case.office in request.covered_offices and set(request.classes) == classes:
                 return change
     return None
+
+
+def _find_requested_classes(act: Assign, case: EntryContext) -> set[int]:
+    named_case = replace(case, record=case.book.records.get(act.right, case.record))
+    is_resolved = case.slice or (case.book.resolves_scope and not case.is_accepted)
+    return set(state_scope(act, named_case if is_resolved else case).part_of)
+
+
+def _repeats_refiled_change(act: Assign, change: OwnerChange, case: EntryContext) -> bool:
+    """Return whether a dated request repeats the refused first one for a change that was entered without a date."""
+    _, first = change.all_requests[0]
+    if not change.entries or change.act.signed_on or first.signed_on != act.signed_on:
+        return False
+    if (first.assignee, first.inherited) != (act.assignee, act.inherited):
+        return False
+    if set(first.classes) != _find_requested_classes(act, case):
+        return False
+    covers_office = not act.territory and case.office in first.covered_offices
+    has_territory = covers_office or set(first.territory) == set(act.territory)
+    return has_territory and not was_sold_back(act, change.entries[0], act.signed_on, case)
+
+
+def was_sold_back(act: Assign, entry: str, day: int, case: EntryContext) -> bool:
+    """Return whether later assignments lead from this entry's buyer to its seller, the last being signed on this day.
+
+    The contracts are read as they were written, since each register divides by itself.
+    """
+    acquirers: set[str] = set()
+    for change in list_entered_changes(case):
+        sale = change.act
+        is_elsewhere = act.territory and sale.territory and set(act.territory).isdisjoint(sale.territory)
+        if entry in change.entries:
+            acquirers.add(act.assignee)
+        elif sale.assignor in acquirers and not is_elsewhere and classes_overlap(act.part_of, sale.part_of):
+            if sale.assignee != act.assignor:
+                acquirers.add(sale.assignee)
+            elif change.contract_day == day:
+                return True
+    return False
 
 
 def _has_same_parties_and_share(change: OwnerChange, act: Assign) -> bool:
