@@ -5,12 +5,13 @@ for the sentences it shows. A key that a language lacks falls back to English.
 """
 
 import re
-import tomllib
 from collections.abc import Mapping
 from functools import cache
 from importlib.resources import files
 from importlib.resources.abc import Traversable
 from typing import Final
+
+import msgspec
 
 from ipchain.errors import InvariantViolation, UsageError
 from ipchain.foundation.folder_search import list_resources
@@ -32,8 +33,12 @@ LANGUAGES: Final = (ENGLISH, *sorted(_CODES - {ENGLISH}))
 
 _HEADING: Final = re.compile(r"\n\[([a-z-]+)\]")
 _ROW: Final = re.compile(r"\n[^#\n]")
-_PLAIN_ROW: Final = re.compile(r"""\n"?([\w.:+-]+)"? = (?:"((?:[^"\\\n]++|\\")*)"|'([^'\n]*)')(?=\n|$)""")
-"""A key and one line of text in double or single quotes, in which only quotes are escaped."""
+_PLAIN_ROW: Final = re.compile(
+    r"""\n(?:([\w.:+-]+)|"([^"\\\n]+)") = (?:"((?:[^"\\\0-\x1f]++|\\["\\u])*)"|'([^'\n]*)')(?=\n|$)"""
+)
+"""A key and one line of text in double or single quotes, with only escapes that mean the same in JSON."""
+_PLAIN_TABLE: Final = re.compile(r'\n([\w-]+) = \{ ((?:\w+ = "[^"\\\n]*"(?:, )?)+) \}(?=\n|$)')
+_TABLE_FIELD: Final = re.compile(r'\w+ = "[^"]*"')
 
 
 def parse_language(code: str) -> Language:
@@ -80,11 +85,15 @@ def load_section(language: Language, name: str) -> Mapping[str, str]:
     """Load the templates of one section, without fallback to English. An inline table gives keys `row.field`."""
     source = _read_sections(language).get(name, "")
     # Most sections have only plain rows. tomllib takes ten times as long, and every command would pay for that.
-    plain_rows = _PLAIN_ROW.findall(source)
-    if len(plain_rows) == len(_ROW.findall(source)):
+    flat_source = _PLAIN_TABLE.sub(_flatten_table, source)
+    plain_rows = _PLAIN_ROW.findall(flat_source)
+    if len(plain_rows) == len(_ROW.findall(flat_source)):
         return {
-            key: double_quoted.replace('\\"', '"') or single_quoted for key, double_quoted, single_quoted in plain_rows
+            bare_key or quoted_key: _unescape(double_quoted) or single_quoted
+            for bare_key, quoted_key, double_quoted, single_quoted in plain_rows
         }
+
+    import tomllib  # noqa: PLC0415
 
     templates: dict[str, str] = {}
     for key, value in tomllib.loads(source).items():
@@ -93,6 +102,14 @@ def load_section(language: Language, name: str) -> Mapping[str, str]:
         else:
             templates[key] = value
     return templates
+
+
+def _flatten_table(table: re.Match[str]) -> str:
+    return "".join(f"\n{table[1]}.{field}" for field in _TABLE_FIELD.findall(table[2]))
+
+
+def _unescape(text: str) -> str:
+    return msgspec.json.decode(f'"{text}"', type=str) if "\\" in text else text
 
 
 def load_catalogue(language: Language) -> Mapping[str, str]:

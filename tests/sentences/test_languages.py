@@ -86,6 +86,8 @@ def test_reading_by_section_finds_what_tomllib_finds_in_the_whole_file(language)
     assert {key.partition(".")[0] for key in load_catalogue(language)} == set(whole)
     for name in whole.keys() - {"terms"}:
         assert list(load_section(language, name).items()) == list(whole[name].items())
+    terms = [(f"{key}.{field}", text) for key, row in whole["terms"].items() for field, text in row.items()]
+    assert list(load_section(language, "terms").items()) == terms
 
 
 @pytest.mark.slow
