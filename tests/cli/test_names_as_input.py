@@ -6,7 +6,7 @@ import pytest
 
 import ipchain
 from ipchain.cli.app import build_app
-from ipchain.foundation.plugins.plugin import list_entry_points
+from ipchain.foundation.plugins.plugin import scan_entry_points
 from ipchain.foundation.vocabulary import TERMS
 from tests.support.cli.commands import ipchain as command
 from tests.support.cli.commands import write
@@ -223,8 +223,8 @@ def test_an_installed_plugin_keeps_a_name_of_the_vocabulary(tmp_path, monkeypatc
     )
     (tmp_path / "own_words.py").write_text(PLUGINS)
     monkeypatch.syspath_prepend(tmp_path)
-    list_entry_points.cache_clear()
-    request.addfinalizer(list_entry_points.cache_clear)
+    scan_entry_points.cache_clear()
+    request.addfinalizer(scan_entry_points.cache_clear)
 
     result = ipchain.run(USES_PLUGINS)
     assert (result.ok, result.metrics["commit_latency"].max) == (True, 42)

@@ -168,12 +168,19 @@ def provide_definition(files: Files, attribute: str, definition: object) -> None
     _PROVIDED_DEFINITIONS[hash_plugin_files(files)] = (attribute, definition)
 
 
-@cache
 def list_entry_points(kind: Kind) -> "Mapping[str, EntryPoint]":
     """Return the entry points of the group `ipchain.KIND`, by name. Looking them up runs no plugin code."""
+    return scan_entry_points().get(f"ipchain.{kind}", {})
+
+
+@cache
+def scan_entry_points() -> "Mapping[str, Mapping[str, EntryPoint]]":
+    """Return ipchain's entry points by group and name. One scan serves all, since it reads every package."""
     from importlib.metadata import entry_points  # noqa: PLC0415 - slow, and needed only for an unknown name
 
-    return {entry_point.name: entry_point for entry_point in entry_points(group=f"ipchain.{kind}")}
+    installed = entry_points()
+    groups = (group for group in installed.groups if group.startswith("ipchain."))
+    return {group: {point.name: point for point in installed.select(group=group)} for group in groups}
 
 
 def register_plugins(plugins: tuple[Plugin, ...]) -> None:

@@ -6,6 +6,7 @@ and optionally an `article` and a `note`. A fact without a source is an error.
 
 from collections.abc import Callable, Sequence
 from enum import Enum
+from functools import cache
 from typing import Final, TypeVar
 
 from msgspec import Struct
@@ -115,6 +116,7 @@ def open_form(
     return Form(node, description, spot or node.spot, problems)
 
 
+@cache
 def make_enum_parser(words: type[EnumMember]) -> Parse[EnumMember]:
     """Make a parser that converts a text to the enum member with that value."""
     members_by_word = {str(word.value): word for word in words}

@@ -9,7 +9,7 @@ import sys
 import pytest
 
 import ipchain
-from ipchain.foundation.plugins.plugin import list_entry_points
+from ipchain.foundation.plugins.plugin import scan_entry_points
 from tests.support.paths import ROOT
 from tests.support.plugins.bridge_runs import CHILD, RUN, assert_children_end, plugin, story, wait_until
 from tests.support.plugins.own_code import command, small_in
@@ -162,8 +162,8 @@ def test_parameters_of_an_installed_plugin_start_no_program_without_the_flag(tmp
     (info / "entry_points.txt").write_text("[ipchain.protocol]\nany = bridges:Any\nfactory = bridges:factory\n")
     (tmp_path / "bridges.py").write_text(INSTALLED)
     monkeypatch.syspath_prepend(tmp_path)
-    list_entry_points.cache_clear()
-    request.addfinalizer(list_entry_points.cache_clear)
+    scan_entry_points.cache_clear()
+    request.addfinalizer(scan_entry_points.cache_clear)
     words = shlex.join((sys.executable, str(CHILD), ""))
     for name in ("factory", "any"):
         named = f'{{protocol: "installed:{name}", with: {{command: "{words}"}}}}'

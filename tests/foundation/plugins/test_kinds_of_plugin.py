@@ -15,7 +15,7 @@ from ipchain.api.handover import is_placeholder_source
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.extend import SECOND, Arrival, Chamber, Persist, SetTimer, Value, actions, events, votes
-from ipchain.foundation.plugins.plugin import list_entry_points
+from ipchain.foundation.plugins.plugin import scan_entry_points
 from ipchain.problems import ScenarioError
 from tests.support.plugins.own_code import EXAMPLE, command, example_in, small_in
 from tests.support.wording.sentences import mentions
@@ -257,14 +257,14 @@ def test_an_installed_entry_point_needs_no_flag(tmp_path, monkeypatch, request):
     (site / "backups-1.2.dist-info" / "METADATA").write_text("Name: backups\nVersion: 1.2\n")
     points = "[ipchain.protocol]\nprimary-backup = backups:PrimaryBackup\n"
     (site / "backups-1.2.dist-info" / "entry_points.txt").write_text(points)
-    request.addfinalizer(list_entry_points.cache_clear)
+    request.addfinalizer(scan_entry_points.cache_clear)
     small_in(tmp_path, "consensus: primary-backup")
     with monkeypatch.context() as patch:
         patch.syspath_prepend(site)
-        list_entry_points.cache_clear()
+        scan_entry_points.cache_clear()
         assert command("run small.ipchain.yaml", tmp_path)[0] == 0
         assert "backups:PrimaryBackup" in command("list models", tmp_path)[1]
-    list_entry_points.cache_clear()
+    scan_entry_points.cache_clear()
     assert "backups 1.2" in (tmp_path / "runs" / "latest" / "scenario.resolved.yaml").read_text()
     assert command("export runs/latest", tmp_path)[0] == 0
     with pytest.raises(ScenarioError, match="not a consensus protocol"):
