@@ -27,7 +27,6 @@ from ipchain.scenario.reading.scalars import parse_seed_range
 from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.cells import applies_to_cell
 from ipchain.scenario.sections.comparison import Cell, ComparisonPlan
-from ipchain.simulator.comparisons.swept import resolve_cell_filter
 
 MAX_SEEDS: Final = 10_000
 MAX_RUNS: Final = 10_000
@@ -120,6 +119,8 @@ def plan_runs(
                 run = PlannedRun(location, seed, selection.overrides, selection.allow_large)
                 runs.append((run, scenario))
         else:
+            from ipchain.simulator.comparisons.swept import resolve_cell_filter  # noqa: PLC0415 - only for comparisons
+
             cell_filters = [resolve_cell_filter(scenario, text) for text in selection.cell_filters]
             cells = select_cells(scenario.compare, cell_filters)
             cell_seeds = selection.seeds or scenario.compare.seeds

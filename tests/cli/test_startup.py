@@ -251,6 +251,18 @@ def test_the_help_of_run_names_codes_flags_and_variables(tmp_path):
         assert code in page
 
 
+NEEDED_BY_FEW_RUNS = {
+    "ipchain.analysis.checkers.expectations.eventually",
+    "ipchain.analysis.checkers.expectations.law_expectations",
+    "ipchain.analysis.checkers.expectations.membership",
+    "ipchain.analysis.checkers.governance.rules_in_force",
+    "ipchain.analysis.checkers.ledger.linearizability",
+    "ipchain.office.adversary.forger",
+    "ipchain.simulator.comparisons",
+    "tomllib",
+}
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("words", "unneeded"),
@@ -285,3 +297,5 @@ def test_a_verb_loads_only_what_it_needs(words, unneeded, tmp_path):
     assert said.code == 0
     assert "ipchain.scenario.loader" in loaded
     assert not loaded & set(unneeded.split())
+    if words.startswith("run healthy"):
+        assert not loaded & NEEDED_BY_FEW_RUNS

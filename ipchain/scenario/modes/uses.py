@@ -13,8 +13,7 @@ from typing import Final
 from ipchain.consensus.catalogue import MODELS
 from ipchain.foundation.names import Micros
 from ipchain.foundation.vocabulary import to_name
-from ipchain.office.adversary.by_type import TYPE_DRIVEN_ATTACKS
-from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS
+from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_type_driven
 from ipchain.problems import OVERRIDE_SOURCE, Position, Source
 from ipchain.scenario.completing.guarantees import has_byzantine_faults, has_refounding
 from ipchain.scenario.model import DEFAULT_SEED, Scenario
@@ -143,7 +142,7 @@ def _find_plugin_forgeries(scenario: Scenario) -> Iterator[Fault]:
             continue
         for fault in part.faults:
             behaviours = fault.what.behaviours if isinstance(fault.what, Byzantine) else ()
-            if any(name in TYPE_DRIVEN_ATTACKS or name not in BYZANTINE_BEHAVIOURS for name in behaviours):
+            if any(is_type_driven(name) or name not in BYZANTINE_BEHAVIOURS for name in behaviours):
                 yield fault
 
 
