@@ -23,7 +23,7 @@ def newest_rows() -> Iterator[tuple[str, ...]]:
     """The facts in which the files differ from the edition before, with `=` for each text that stays."""
     for name in (*list_offices_with_file(), INVENTED_OFFICES_KEY):
         frozen, installed = (
-            law_editions._read_editions()[BEFORE].get(name, {}),
+            law_editions._read_frozen_facts(name, BEFORE),
             law_editions._read_installed_facts(name),
         )
         for path in sorted({*frozen, *installed}):

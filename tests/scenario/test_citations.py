@@ -11,7 +11,7 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_profile import Confidence, Fact, Kind
 from ipchain.scenario.data.law_editions import (
     EDITIONS,
-    _read_editions,
+    _read_frozen_facts,
     _read_installed_facts,
     format_cited_facts,
     load_profiles_under,
@@ -51,9 +51,9 @@ def test_the_check_finds_a_planted_fault(citation):
 @pytest.mark.parametrize("edition", [pytest.param(edition, marks=pytest.mark.slow) for edition in EDITIONS])
 def test_no_fact_is_cited_by_a_page_name_or_twice(edition):
     faults = {}
-    for office in set(list_offices_with_file()) & _read_editions()[edition].keys():
+    for office in filter(lambda office: _read_frozen_facts(office, edition), list_offices_with_file()):
         profile = load_profiles_under(edition, [office])[office]
-        facts = [fact for path in _read_editions()[edition][office] if (fact := profile.fact(path))]
+        facts = [fact for path in _read_frozen_facts(office, edition) if (fact := profile.fact(path))]
         facts += [fact for transition in profile.transitions for fact in transition.facts.values()]
         assert facts, office
         faults |= {(office, str(cite_fact(fact))): find_faults(cite_fact(fact)) for fact in facts}

@@ -124,12 +124,12 @@ def test_the_newest_edition_is_frozen_and_repeats_no_text():
     assert not any(map(law_editions.find_installed_corrections, (*list_offices_with_file(), INVENTED_OFFICES_KEY))), (
         "run tests/maintenance/freeze_law.py"
     )
-    before = law_editions._read_editions()[EDITIONS[-2]]
     for edition, name, path, *texts in csv.reader(
         (find_shipped_folder("nodes") / "law-editions.csv").read_text("utf-8").splitlines()
     ):
         if edition == EDITIONS[-1]:
-            assert not any(new and new == old for new, old in zip(texts, before[name].get(path, ()), strict=False))
+            before = law_editions._read_frozen_facts(name, EDITIONS[-2])
+            assert not any(new and new == old for new, old in zip(texts, before.get(path, ()), strict=False))
 
 
 DEALS = """\

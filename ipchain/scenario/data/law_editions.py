@@ -82,7 +82,7 @@ def format_installed_law(offices: Iterable[OfficeId], edition: str = NEWEST_EDIT
 
 def _find_changed_values(office_key: str, edition: str) -> FactsByPath:
     """Find the corrections that change a value. A better source alone is no new law that a ledger must adopt."""
-    frozen_facts = _read_editions()[edition].get(office_key, {})
+    frozen_facts = _read_frozen_facts(office_key, edition)
     changed_facts = {}
     for path, fact in find_installed_corrections(office_key, edition).items():
         general_path = path.partition("_by_kind")[0]
@@ -94,7 +94,7 @@ def _find_changed_values(office_key: str, edition: str) -> FactsByPath:
 
 def find_installed_corrections(office_key: str, edition: str = NEWEST_EDITION) -> FactsByPath:
     """Find the facts in which an installed file differs from an edition. Facts newer than the edition are ignored."""
-    frozen_facts = _read_editions()[edition].get(office_key, {})
+    frozen_facts = _read_frozen_facts(office_key, edition)
     installed_facts = _read_installed_facts(office_key)
     comparable_facts = installed_facts if edition >= EDITION_2027 else _without_facts_of_2027(installed_facts)
     paths = sorted({*frozen_facts, *comparable_facts})
@@ -263,7 +263,7 @@ def resolve_facts(law: str, office: OfficeId) -> FactsByPath:
         _check_correction(path, fact, edition)
 
     office_key = _get_office_key(office)
-    facts = {**_read_editions()[edition].get(office_key, {}), **corrected_facts}
+    facts = {**_read_frozen_facts(office_key, edition), **corrected_facts}
     if facts:
         return {path: fact for path, fact in facts.items() if fact}
 
@@ -299,33 +299,33 @@ def _get_office_key(office: OfficeId) -> str:
 
 
 @cache
-def _read_editions() -> Mapping[str, Mapping[str, FactsByPath]]:
-    """Read the frozen facts, by edition and office key.
+def _read_frozen_facts(office_key: str, edition: str) -> FactsByPath:
+    """Read an office's frozen facts under an edition. Empty if the edition lacks the office.
 
     A row also holds for all later editions. A row with empty cells removes its fact, and a cell `=` repeats the text
     of the previous edition.
     """
-    _header, *rows = csv.reader(
-        (find_shipped_folder("nodes") / "law-editions.csv").read_text(encoding="utf-8").splitlines()
-    )
-    rows_by_edition: dict[str, list[list[str]]] = {edition: [] for edition in EDITIONS}
-    for row in rows:
-        rows_by_edition[row[0]].append(row)
-
-    editions = {}
-    facts_by_office: dict[str, dict[str, tuple[str, ...]]] = {}
-    for edition, edition_rows in rows_by_edition.items():
-        facts_by_office = {office_key: dict(facts) for office_key, facts in facts_by_office.items()}
-        for _, office_key, path, *cells in edition_rows:
-            facts = facts_by_office.setdefault(office_key, {})
+    facts: dict[str, tuple[str, ...]] = {}
+    for earlier_edition in EDITIONS[: EDITIONS.index(edition) + 1]:
+        for _, _, path, *cells in csv.reader(_read_edition_lines().get((earlier_edition, office_key), ())):
             if "=" in cells:
                 facts[path] = tuple(old if new == "=" else new for old, new in zip(facts[path], cells, strict=True))
             elif any(cells):
                 facts[path] = tuple(cells)
             else:
                 del facts[path]
-        editions[edition] = facts_by_office
-    return editions
+    return facts
+
+
+@cache
+def _read_edition_lines() -> Mapping[tuple[str, str], list[str]]:
+    """Group the lines of the editions' file by edition and office key. A run parses only those of its offices."""
+    _header, *lines = (find_shipped_folder("nodes") / "law-editions.csv").read_text(encoding="utf-8").splitlines()
+    grouped_lines: dict[tuple[str, str], list[str]] = {}
+    for line in lines:
+        edition, office_key, _ = line.split(",", 2)
+        grouped_lines.setdefault((edition, office_key), []).append(line)
+    return grouped_lines
 
 
 def _read_installed_facts(office_key: str) -> FactsByPath:
