@@ -6,14 +6,16 @@ float, rounded once. Percentiles use the nearest rank, as in `metric`. See docs/
 """
 
 from collections.abc import Sequence
-from dataclasses import dataclass
 from enum import Enum
 from fractions import Fraction
 from math import ceil, isfinite, lcm, sqrt
 from typing import Final
 
+from msgspec import Struct
+
 from ipchain.analysis.metrics.metric import MIN_SAMPLES_FOR_P99
 from ipchain.errors import invariant
+from ipchain.foundation.structs import replaceable
 
 Number = int | Fraction | float
 """The value of one run; a float must be finite."""
@@ -34,8 +36,8 @@ class Why(Enum):
     EXACT = "the value is exact"
 
 
-@dataclass(frozen=True, slots=True)
-class NoAnswer:
+@replaceable
+class NoAnswer(Struct, frozen=True):
     """Stands for a statistic that these runs cannot give. `samples` is the number of runs."""
 
     why: Why
@@ -98,8 +100,8 @@ def variance(values: Sequence[Number]) -> Fraction | None:
     return Fraction(size * sum_of_squares - sum(integers) ** 2, size * (size - 1) * denominator**2)
 
 
-@dataclass(frozen=True, slots=True)
-class RunStatistics:
+@replaceable
+class RunStatistics(Struct, frozen=True):
     """Summary statistics of one cell's runs, in the unit of the metric."""
 
     sample_count: int

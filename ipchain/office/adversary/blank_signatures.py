@@ -6,7 +6,9 @@ knew the statement could have signed it, so a blank gives it no more power than 
 """
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
+
+from msgspec import Struct
 
 from ipchain.consensus.core import Core, CoreContext
 from ipchain.foundation.encoding import digest_of
@@ -53,8 +55,7 @@ class BlankSignatures:
         return self._statements[signature] == (purpose, statement)
 
 
-@dataclass(frozen=True, slots=True)
-class _RecordingSigner:
+class _RecordingSigner(Struct, frozen=True):
     signer: Signer
     blanks: BlankSignatures
 
@@ -71,8 +72,7 @@ class _RecordingSigner:
         return _RecordingSigner(self.signer.about(height), self.blanks)
 
 
-@dataclass(frozen=True, slots=True)
-class _BlankAcceptingVerifier:
+class _BlankAcceptingVerifier(Struct, frozen=True):
     verifier: Verifier
     blanks: BlankSignatures
 

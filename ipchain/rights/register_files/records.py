@@ -14,7 +14,7 @@ from typing import Final, Literal, NamedTuple
 from msgspec import Struct
 
 from ipchain.errors import UsageError
-from ipchain.foundation.structs import reads_old_pickles
+from ipchain.foundation.structs import reads_old_pickles, replaceable
 from ipchain.problems import truncate
 from ipchain.rights.lifecycle import State
 
@@ -396,8 +396,8 @@ class DuplicateRecord(Struct, frozen=True):
     repeats_row: int
 
 
-@dataclass(frozen=True, slots=True)
-class ColumnUsage:
+@replaceable
+class ColumnUsage(Struct, frozen=True):
     """How one table, or all XML files, were read: the field of each column, and the columns that were not used."""
 
     name: str
