@@ -7,15 +7,15 @@ Not here: the loss for the actual rights of a run (`ipchain.analysis.metrics.int
 """
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import permutations, product
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.foundation.names import OfficeId
-from ipchain.interop.record import OfficeRecord, build_specimen
-from ipchain.interop.record_form import CommonModel, build_office_form
+from ipchain.interop.record import FieldKey, OfficeRecord, build_specimen
+from ipchain.interop.record_form import STATUS, CommonModel, build_office_form
 from ipchain.interop.round_trip import ExchangeSide, RoundTrip, build_exchange_side, measure_round_trip, sum_round_trips
 from ipchain.interop.status import (
     Kappa,
@@ -82,14 +82,29 @@ def build_partner(profile: LegalProfile, kind: Kind, model: CommonModel, table: 
 
 def measure_pair(sender: ExchangePartner, receiver: ExchangePartner, model: CommonModel) -> OfficePair:
     """Compute the metrics of one ordered pair."""
-    trips = (measure_round_trip(record, sender.side, model, receiver.side) for record in build_specimens(sender))
     return OfficePair(
         sender.office,
         receiver.office,
         _measure_agreement(sender.sourced_codes, receiver.sourced_codes),
         _measure_agreement(sender.side.codes, receiver.side.codes),
-        sum_round_trips(trips),
+        sum_round_trips(_measure_specimens(sender, receiver, model)),
     )
+
+
+def _measure_specimens(sender: ExchangePartner, receiver: ExchangePartner, model: CommonModel) -> Iterator[RoundTrip]:
+    """Measure the round trips of `build_specimens`. They differ only in the status, so the rest is converted once."""
+    states = sender.list_states()
+    if not states:
+        return
+    first = build_specimen(sender.side.form, states[0])
+    status_key = FieldKey(STATUS)
+
+    def measure(values: Mapping[FieldKey, str]) -> RoundTrip:
+        return measure_round_trip(replace(first, values=values), sender.side, model, receiver.side)
+
+    yield measure(first.values)
+    yield measure({key: value for key, value in first.values.items() if key != status_key}).multiply(len(states) - 1)
+    yield from (measure({status_key: state.value}) for state in states[1:])
 
 
 def _measure_agreement(sender: StatusCodes, receiver: StatusCodes) -> CodeAgreement:

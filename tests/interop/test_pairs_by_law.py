@@ -4,7 +4,9 @@ from collections import Counter
 
 import pytest
 
-from ipchain.interop.office_pairs import group_pairs_by_law, measure_all_pairs
+from ipchain.interop.office_pairs import build_partner, build_specimens, group_pairs_by_law, measure_all_pairs
+from ipchain.interop.round_trip import measure_round_trip, sum_round_trips
+from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.standards import load_standards
 
@@ -20,3 +22,19 @@ def test_the_groups_count_every_ordered_pair_once(offices):
 
     pairs = measure_all_pairs(profiles, standards.model, standards.table)
     assert grouped == Counter((pair.sourced_agreement, pair.model_agreement) for pair in pairs)
+
+
+def test_the_loss_of_a_pair_is_that_of_its_whole_specimens():
+    profiles = load_profiles_under("2027-01", ("EM", "JP", "AU", "QM"))
+    standards = load_standards()
+    partners = {
+        code: build_partner(law, Kind.TRADE_MARK, standards.model, standards.table) for code, law in profiles.items()
+    }
+
+    for pair in measure_all_pairs(tuple(profiles.values()), standards.model, standards.table):
+        sender, receiver = partners[pair.sender], partners[pair.receiver]
+        trips = (
+            measure_round_trip(record, sender.side, standards.model, receiver.side)
+            for record in build_specimens(sender)
+        )
+        assert pair.round_trip == sum_round_trips(trips)
