@@ -22,6 +22,7 @@ and `ipchain.office.epochs` decides from which block new members take part in co
 """
 
 from collections.abc import Iterable
+from heapq import heappop, heappush
 from operator import attrgetter
 from typing import Final, Literal, assert_never
 
@@ -188,7 +189,7 @@ CouncilCache = dict[MemoKey, Outcome]
 class Council:
     """One office's replica of the consortium's decisions."""
 
-    __slots__ = ("_cache", "_polls", "_state", "is_idle")
+    __slots__ = ("_cache", "_closings", "_polls", "_state", "is_idle")
 
     def __init__(
         self, constitution: Constitution, memory: CouncilCache | None = None, calendar: LedgerCalendar = NO_DATES
@@ -200,9 +201,11 @@ class Council:
         """The current state."""
         self._cache = memory
         self._polls: dict[str, Poll] = {}
-        """All polls. `_state` keeps only those that are not closed, so that old polls do not slow down new entries."""
+        """All polls. `_state` keeps only the undecided ones, so that old polls do not slow down new entries."""
+        self._closings: list[tuple[Micros, str]] = []
+        """A heap of the decided polls that still take ballots, by their end. Its first one is never closed."""
         self.is_idle = True
-        """True if no poll is open and no decision is waiting, so that the end of a block has no effect. Read-only."""
+        """True if all polls are closed and no decision waits, so that the end of a block has no effect. Read-only."""
 
     @property
     def root(self) -> Digest:
@@ -231,8 +234,14 @@ class Council:
 
     @property
     def voting_record(self) -> VotingRecord:
-        """The constitution, the law and the calendar, with the polls that are not closed."""
+        """The constitution, the law and the calendar, with the undecided polls."""
         return self._state.voting_record
+
+    def find_next_closing(self) -> Micros | None:
+        """Find the earliest end of a poll that is not closed, decided or not. None if there is none."""
+        ends = [poll.closes_at for poll in self.voting_record.polls]
+        ends += (closes_at for closes_at, _ in self._closings[:1])
+        return min(ends, default=None)
 
     def set_law(self, *, has_named_changes: bool, has_severability: bool = False) -> None:
         """Say whether the ledger's law has the clauses `named-changes` and `severability`. Call this between blocks."""
@@ -269,7 +278,7 @@ class Council:
         key = (self._state.root, height, index, at, entry)
         outcome = None if self._cache is None else self._cache.get(key)
         if outcome is None:
-            outcome = apply_entry(self._restore_closed_poll(act), height, index, at, entry, office, act)
+            outcome = apply_entry(self._restore_decided_poll(act), height, index, at, entry, office, act)
             if self._cache is not None:
                 self._cache[key] = outcome
 
@@ -302,26 +311,36 @@ class Council:
         state, events = apply_block_end(self._state, height, at)
         if state is not self._state:
             self._set_state(state)
+        while self._closings and self._closings[0][0] <= at:
+            _, name = self._closings[0]
+            state = self._restore_decided_poll(CloseVote(name))
+            record, _ = close(state.voting_record, name, at)
+            self._set_state(replace(state, voting_record=record))
         return events
 
-    def _restore_closed_poll(self, act: GovernanceAct | None) -> GovernanceState:
-        """Return the current state, including the poll that this act names even if it is closed."""
+    def _restore_decided_poll(self, act: GovernanceAct | None) -> GovernanceState:
+        """Return the current state, including the poll that this act names even if it is decided."""
         state = self._state
         if act is None:
             return state
         poll = self._polls.get(get_motion_name(act))
-        if poll is None or not poll.closed:
+        if poll is None or poll.status == "open":
             return state
         return replace(state, voting_record=replace(state.voting_record, polls=(*state.voting_record.polls, poll)))
 
     def _set_state(self, state: GovernanceState) -> None:
-        """Make this the current state, keeping its closed polls only in `_polls`."""
+        """Make this the current state, keeping its decided polls only in `_polls`."""
         record = state.voting_record
         self._polls.update([(poll.motion.name, poll) for poll in record.polls])
-        open_polls = tuple([poll for poll in record.polls if not poll.closed])
-        has_closed_polls = len(open_polls) != len(record.polls)
-        self._state = replace(state, voting_record=replace(record, polls=open_polls)) if has_closed_polls else state
-        self.is_idle = not (state.pending_decisions or state.scheduled_decisions or open_polls)
+        decided_polls = [poll for poll in record.polls if poll.status != "open"]
+        for poll in decided_polls:
+            heappush(self._closings, (poll.closes_at, poll.motion.name))
+        while self._closings and self._polls[self._closings[0][1]].closed:
+            heappop(self._closings)
+
+        open_polls = tuple([poll for poll in record.polls if poll.status == "open"])
+        self._state = replace(state, voting_record=replace(record, polls=open_polls)) if decided_polls else state
+        self.is_idle = not (state.pending_decisions or state.scheduled_decisions or open_polls or self._closings)
 
 
 def apply_entry(

@@ -75,6 +75,22 @@ def sales_among_pauses(count):
     return f"{settings}\nload: [{load}]\nfaults:\n  - {{at: 2 s, crash: US}}{pauses}"
 
 
+def drawn_motions(count):
+    motions = f"{{rate: 1 / s, arrivals: evenly-spaced, until: {count} s}}"
+    return f"duration: {20 + count} s\noffices: [EM, JP, US]\ngovernance: {{voting_period: 5 s}}\nmotions: {motions}"
+
+
+def amendments(count):
+    """Motions that each change the constitution, and are all adopted."""
+    steps = []
+    for number in range(count):
+        change = f"{{at_office: EM, decision: change-weight, office: JP, weight: {2 + number % 2}}}"
+        ballots = f"{{proposal: m{number}, ballots: {{EM: yes, JP: yes, US: yes}}}}"
+        steps += [f"  - {{id: m{number}, at: {3 + 3 * number} s, propose: {change}}}", f"  - vote: {ballots}"]
+    settings = "offices: [EM, JP, US]\ngovernance: {model: weighted, weights: {EM: 1, JP: 1, US: 1}}"
+    return f"duration: {15 + 3 * count} s\n{settings}\nsteps:\n" + "\n".join(steps)
+
+
 def many_offices(count):
     acts = "{register: {kind: trade-mark}, rate: 50 / s, share: equal, from: 3 s, until: 13 s}"
     return f"duration: 25 s\noffices: {count}\nload: [{acts}]"
@@ -107,6 +123,8 @@ CASES = {
         ),
         120,
     ),
+    "motions": (drawn_motions, 30),
+    "amendments": (amendments, 15),
     "partitions": (repeat_fault("partition: [[EM, GB], [JP]]", 1), 150),
     "sales-among-pauses": (sales_among_pauses, 100),
     "restarts": (repeat_fault("crash: JP", 2), 50),

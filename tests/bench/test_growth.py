@@ -50,7 +50,7 @@ def find_quadratic_functions(case, folder):
     return quadratic_functions - BOUNDED_SCANS
 
 
-@pytest.mark.parametrize("case", ["refusals", "refusals-among-changes", "partitions"])
+@pytest.mark.parametrize("case", ["refusals", "refusals-among-changes", "partitions", "amendments"])
 def test_no_function_is_quadratic(case, tmp_path):
     assert find_quadratic_functions(case, tmp_path) == set()
 

@@ -99,7 +99,7 @@ def build_answer(run: RunFacts, causes: Causes | None = None, draft: AnswerDraft
         run.scenario,
         _collect_step_reasons(run),
         dict(deadlines.count_days_late(run)),
-        name_step=lambda step_id: name_step(run.steps[step_id], run.scenario, run.names),
+        name_step=lambda step_id: name_step(run.steps[step_id], run.names),
     )
     replies = dict(zip(questions, draft.replies, strict=True))
     remarks = [remark for remark in draft.remarks if not _repeats_an_answer(remark, replies)]

@@ -135,7 +135,7 @@ class NoteSelector:
         self._rights = {right.partition("/")[0] for right in self._rights if right}
         # A note names acts that read alike only once, so they are compared by their names.
         self._act_names = {run.names.act(step) for step in steps}
-        self._act_names |= {name_step(step, run.scenario, run.names) for step in steps}
+        self._act_names |= {name_step(step, run.names) for step in steps}
         # The table of rivals has the days of their receipt and of their entry.
         rivals = (rival for reply in replies if reply.table for rival in reply.table.rivals if rival.entered_on)
         self._rival_names_with_two_days = {run.names.act(run.steps[rival.step]) for rival in rivals}

@@ -5,9 +5,8 @@ from collections.abc import Iterator, Mapping
 from contextlib import suppress
 from functools import partial, reduce
 
-from ipchain.foundation.names import Height, Micros, OfficeId
-from ipchain.foundation.trace import DecisionEnacted, KeyChanged, MotionOpened, Refounded
-from ipchain.governance.amendment import amend_constitution, omit_from, refound_constitution
+from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.trace import DecisionEnacted, KeyChanged, MotionOpened
 from ipchain.governance.constitution import build_electorate, list_electorates_by_turn
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GovernanceError
@@ -174,26 +173,7 @@ def find_final_electorate(run: RunFacts, act: Propose, motion: Motion) -> Electo
 
 def find_electorate(run: RunFacts, act: Propose, opened: MotionOpened) -> Electorate:
     """Find who votes on a motion and by which rule, under the constitution in force when it was opened."""
-    changes: dict[str, tuple[Height, DecisionEnacted | Refounded]] = {
-        step_id: (decision.height, decision)
-        for step_id, (_, decision) in run.motions.enacted_decisions.items()
-        if not decision.obstacle
-    }
-    for at_us, refounding in run.events.select(Refounded):
-        if refounding.office == opened.proposer and at_us <= opened.opened_at:
-            changes[refounding.step] = (refounding.last_block + 1, refounding)
-    heights = {step_id: height for step_id, (height, _) in changes.items()}
-
-    contents = {step.id: step.decision for step in run.scenario.whole.steps}
-    constitution = run.scenario.governance.constitution
-    for step_id in sorted(heights, key=heights.__getitem__):
-        height, change = changes[step_id]
-        if height > opened.height:
-            break
-        if isinstance(change, Refounded):
-            constitution = refound_constitution(constitution, change.members)
-        elif content := contents.get(step_id):
-            constitution = amend_constitution(constitution, omit_from(content, change.omitted))
+    constitution = run.motions.find_constitution(opened)
 
     # A change of members shifts the turns, so the traced votes say whose turn it was.
     kind = KIND_OF[type(act.content)]

@@ -168,7 +168,7 @@ def _name_subject(run: RunFacts, step: Step) -> Sentence:
     act = run.names.act(step)
     if act != answer_clause("act-step", step=step.id):
         return act
-    return answer_clause("plain", text=name_step(step, run.scenario, run.names), step=step.id)
+    return answer_clause("plain", text=name_step(step, run.names), step=step.id)
 
 
 def _list_addressed_offices(run: RunFacts, step: Step) -> Sequence[str]:

@@ -13,7 +13,6 @@ from ipchain.governance.tally import Ballots, Outcome, count_chamber_votes
 from ipchain.report.answers import members
 from ipchain.report.answers.ballots import find_ballot_outcomes
 from ipchain.report.answers.vote_model import BallotState, BlockingGroup, ChamberVotes, VoteCount, Voter
-from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.completing.captions import describe_motion
 from ipchain.scenario.driver.clients import TAKEN, WAITING
 from ipchain.scenario.sections.steps import Propose, Step
@@ -60,7 +59,7 @@ def _find_day_of_decision(run: RunFacts, motion: Motion) -> date | None:
     decided_at = min(motion.decided.decided_at, motion.opened.closes_at - 1)
     if run.scenario.clock.is_dated:
         return run.scenario.clock.ledger_time_to_datetime(decided_at).date()
-    voting_days = find_voting_days(run.scenario)
+    voting_days = run.voting_days
     if not voting_days.jumps:
         return None
     return voting_days.find_day(decided_at, motion.decided_us, run.calendar.date_at(motion.decided_us))

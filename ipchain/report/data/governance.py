@@ -21,7 +21,6 @@ from ipchain.governance.settings import Emergency, EndorsementPolicy
 from ipchain.report.answers.vote_counts import count_votes
 from ipchain.report.answers.vote_model import VoteCount
 from ipchain.report.timeline.decisions import describe_changes, find_last_day
-from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.sections.steps import Propose
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.reasons import VOTE_REASONS
@@ -308,7 +307,7 @@ def _convert_motion(run: RunFacts, motion: Motion, change: ConstitutionChanged |
 def _find_days(run: RunFacts, motion: Motion) -> tuple[date | None, date | None, date | None]:
     """Find the days of a motion's opening, deadline and decision, if jumps use voting time."""
     opening = motion.opened
-    voting_days = find_voting_days(run.scenario)
+    voting_days = run.voting_days
     opened_on = (
         run.requests.find_day_of_entry(opening.motion) if voting_days.jumps and opening.motion in run.steps else None
     )

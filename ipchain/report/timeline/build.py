@@ -169,18 +169,18 @@ def _put_votes_before_their_effects(run: RunFacts, happenings: list[TimelineEven
         if isinstance(step.act, Vote) and run.requests.get_step_outcome(step.id) == "adopted"
     }
     adopted_motions |= {name: name for name in run.steps if isinstance(run.steps[name].act, Withdraw)}
-    ordered: list[TimelineEvent] = []
-    changes: dict[str, list[TimelineEvent]] = {}
-    for happening in happenings:
+    ordered: dict[int, TimelineEvent] = {}
+    changes: dict[str, list[int]] = {}
+    for index, happening in enumerate(happenings):
         if happening.kind == "membership":
-            changes.setdefault(happening.subject, []).append(happening)
+            changes.setdefault(happening.subject, []).append(index)
         motion = adopted_motions.get(happening.subject) if happening.kind == "step" else None
-        ordered.append(happening)
-        for change in changes.pop(motion, ()) if motion else ():
-            if happening.at_us - change.at_us < SECOND:
-                ordered.remove(change)
-                ordered.append(replace(change, at_us=happening.at_us, states=happening.states))
-    return ordered
+        ordered[index] = happening
+        for change_index in changes.pop(motion, ()) if motion else ():
+            if happening.at_us - ordered[change_index].at_us < SECOND:
+                change = ordered.pop(change_index)
+                ordered[change_index] = replace(change, at_us=happening.at_us, states=happening.states)
+    return list(ordered.values())
 
 
 def _merge_agreements(happenings: list[TimelineEvent]) -> list[TimelineEvent]:

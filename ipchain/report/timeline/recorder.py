@@ -430,7 +430,7 @@ class TimelineRecorder:
         if ledger not in self.ledgers or not self._is_first_report(type(event), ledger, event.motion):
             return
         if isinstance(event, MotionDecided):
-            clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
+            clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.names))
             self._note("motion", clause, "done" if event.outcome == "adopted" else "doubt", event.motion)
         elif step := self._find_waiting_step(event, ledger):
             self._pending.pop((DecisionScheduled, ledger, event.motion), None)  # a notice may have no period
@@ -439,7 +439,7 @@ class TimelineRecorder:
             is_notice = isinstance(step.act, Withdraw)
             self._note_event(TimelineEvent(self._now, "membership", clause, tone, event.motion, is_essential=is_notice))
         elif event.obstacle:
-            clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.scenario, self.names))
+            clause = self.prefix_ledger_name(ledger, wording.describe_decision(event, self.names))
             self._note("motion", clause, "doubt")
         elif event.kind in MEMBERSHIP_AFTER:
             clause = self.prefix_ledger_name(ledger, wording.describe_membership_change(event, self.names))

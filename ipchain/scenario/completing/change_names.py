@@ -192,7 +192,7 @@ def build_event_describer(
     """Build a function from the id of a step, fault or load to its noun phrase, for many look-ups in one scenario."""
     phrases = dict(_disambiguate(scenario.faults, partial(name_fault, names=names), names))
     steps = [step for step in scenario.steps if step.id not in ignored_ids]
-    phrases.update(_disambiguate(steps, partial(name_step, scenario=scenario, names=names), names))
+    phrases.update(_disambiguate(steps, partial(name_step, names=names), names))
 
     def describe(name: str) -> Sentence:
         if name in phrases:
@@ -228,7 +228,7 @@ def _disambiguate(
             yield event.id, _say("named", what=phrase, name=event.id)
 
 
-def name_step(step: Step, scenario: Scenario, names: RunNames) -> Sentence:
+def name_step(step: Step, names: RunNames) -> Sentence:
     """Name a step by a noun phrase, which other steps may share."""
     act = step.act
     if step.repeats:
@@ -236,7 +236,8 @@ def name_step(step: Step, scenario: Scenario, names: RunNames) -> Sentence:
     if isinstance(act, Recognise) and act.entry_of:
         return _say("recognition", office=names.office(act.at_office), act=names.act(step))
     if isinstance(act, Vote):
-        motion = next(candidate.act for candidate in scenario.steps if candidate.id == act.proposal)
+        proposal = names.get_step(act.proposal)
+        motion = proposal.act if proposal else None
         assert isinstance(motion, Propose), motion
         return _say("vote", purpose=names.build_localized_text(partial(describe_motion, motion.content)))
     if isinstance(act, Propose):

@@ -295,7 +295,7 @@ class _Forecaster:
         )
 
     def _list_awaited_polls(self) -> list[Poll]:
-        return [poll for poll in self.council.polls if poll.motion.name in self._open_votes]
+        return list(filter(None, map(self.council.get_poll, self._open_votes)))
 
     def _list_due_times(self) -> list[Micros]:
         return [decision.due_at for decision in self.council.scheduled_decisions]
@@ -359,7 +359,9 @@ class _Forecaster:
     def _close_expired_polls(self, now_us: Micros) -> None:
         """Close the polls that have expired by this time and enact the decisions that are due, the earliest first."""
         while True:
-            deadlines_us = [poll.closes_at for poll in self.council.voting_record.polls] + self._list_due_times()
+            deadlines_us = self._list_due_times()
+            if (closes_at := self.council.find_next_closing()) is not None:
+                deadlines_us.append(closes_at)
             if not deadlines_us or min(deadlines_us) > now_us:
                 return
             self._end_block(min(deadlines_us))

@@ -1,11 +1,14 @@
 """Derives the governance of a run: motions, ballots, enacted decisions and notices of withdrawal."""
 
+from bisect import bisect_right
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from functools import cached_property
+from operator import itemgetter
 
 from ipchain.analysis.metrics.motions import Motion as MeasuredMotion
 from ipchain.analysis.metrics.motions import MotionTracker
-from ipchain.foundation.names import Micros
+from ipchain.foundation.names import Height, Micros
 from ipchain.foundation.trace import (
     BallotTaken,
     DecisionEnacted,
@@ -14,8 +17,12 @@ from ipchain.foundation.trace import (
     MotionDecided,
     MotionOpened,
     MotionRecounted,
+    Refounded,
     Requested,
 )
+from ipchain.governance.amendment import amend_constitution, omit_from, refound_constitution
+from ipchain.governance.constitution import Constitution
+from ipchain.governance.errors import GovernanceError
 from ipchain.simulator.facts.records import Ballot, Motion
 from ipchain.simulator.facts.trusted_events import TrustedEvents
 
@@ -26,6 +33,8 @@ class MotionFacts:
     def __init__(self, events: TrustedEvents) -> None:
         self._events = events
         self._scenario = events.scenario
+        self._constitutions: dict[tuple[Refounded, ...], list[tuple[Height, Constitution]]] = {}
+        """By the refoundings that an office has taken part in: each constitution with its first height."""
 
     @cached_property
     def ballots(self) -> Sequence[Ballot]:
@@ -79,6 +88,38 @@ class MotionFacts:
             if type(event) is DecisionEnacted:
                 decisions.setdefault(event.motion, (at_us, event))
         return dict(sorted(decisions.items(), key=lambda item: item[1][1].height))
+
+    def find_constitution(self, opened: MotionOpened) -> Constitution:
+        """Find the constitution that was in force at the proposer when a motion was opened."""
+        refoundings = tuple(
+            refounding
+            for at_us, refounding in self._events.select(Refounded)
+            if refounding.office == opened.proposer and at_us <= opened.opened_at
+        )
+        if refoundings not in self._constitutions:
+            self._constitutions[refoundings] = self._list_constitutions(refoundings)
+        constitutions = self._constitutions[refoundings]
+        return constitutions[bisect_right(constitutions, opened.height, key=itemgetter(0)) - 1][1]
+
+    def _list_constitutions(self, refoundings: Sequence[Refounded]) -> list[tuple[Height, Constitution]]:
+        changes: dict[str, tuple[Height, DecisionEnacted | Refounded]] = {
+            step_id: (decision.height, decision)
+            for step_id, (_, decision) in self.enacted_decisions.items()
+            if not decision.obstacle
+        }
+        changes |= {refounding.step: (refounding.last_block + 1, refounding) for refounding in refoundings}
+        contents = {step.id: step.decision for step in self._scenario.whole.steps}
+
+        constitution = self._scenario.governance.constitution
+        constitutions = [(0, constitution)]
+        for step_id, (height, change) in sorted(changes.items(), key=lambda item: item[1][0]):
+            if isinstance(change, Refounded):
+                constitution = refound_constitution(constitution, change.members)
+            elif content := contents.get(step_id):
+                with suppress(GovernanceError):  # it was enacted on a branch that this office did not follow
+                    constitution = amend_constitution(constitution, omit_from(content, change.omitted))
+            constitutions.append((height, constitution))
+        return constitutions
 
     @cached_property
     def notices(self) -> Mapping[str, DecisionScheduled]:

@@ -20,7 +20,9 @@ from ipchain.foundation.trace import (
     SkipRefused,
     Trace,
 )
+from ipchain.foundation.voting_days import VotingDays
 from ipchain.rights.recordal_days import RecordalFrom
+from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.sections.expectations import Expectation
 from ipchain.scenario.sections.steps import Step
@@ -99,6 +101,11 @@ class RunFacts:
     def calendar(self) -> LegalCalendar:
         """The legal date at each moment of the run."""
         return self.events.calendar
+
+    @cached_property
+    def voting_days(self) -> VotingDays:
+        """The jumps whose days voting periods count."""
+        return find_voting_days(self.scenario)
 
     @cached_property
     def end_date(self) -> date:

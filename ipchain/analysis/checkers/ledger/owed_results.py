@@ -76,6 +76,7 @@ class OwedResults:
 
     def __init__(self, scenario: Scenario) -> None:
         self._scenario = scenario
+        self._voting_days = find_voting_days(scenario)
         self._read_acts = {
             step.id: step.act for step in scenario.steps if isinstance(step.act, Query | Certify | Verify)
         }
@@ -222,10 +223,9 @@ class OwedResults:
 
     def _find_expiry(self, deadline: _Deadline) -> Micros:
         """Find when the run reached the deadline, by its clock or by a jump that uses voting time."""
-        voting_days = find_voting_days(self._scenario)
         due_at = self._scenario.clock.from_ledger_time(deadline.due_at)
-        expired_at = min(max(jumped_at, due_at - voting_days.measure_until(day)) for jumped_at, day in self._jumps)
-        return max(expired_at, deadline.known_at)
+        times = (max(jumped_at, due_at - self._voting_days.measure_until(day)) for jumped_at, day in self._jumps)
+        return max(min(times), deadline.known_at)
 
 
 def _can_write(office: OfficeId, conditions: Conditions) -> bool:
