@@ -4,6 +4,7 @@ All runs share one process, so that modules, law and templates are loaded once. 
 network drives and with editors that save by replacing the file.
 """
 
+import gc
 import os
 import shutil
 import sys
@@ -85,6 +86,9 @@ def watch_scenarios(
             files = replace(files, open_page=False)  # the browser's tab can be reloaded
         names = [str(path) for path, stamp in stamps.items() if stamp is not None] or scenarios
         print_message(f"\nWatching {format_short_list(names)}. Press Ctrl-C to stop.")
+        del reports
+        unload_plugin_modules()
+        gc.collect()  # runs pause the collector, and now nobody waits for it
         changed_paths = _wait_for_changes(law_stamps | stamps)
         print_message(f"\nChanged: {format_short_list(map(str, changed_paths))}\n")
 
@@ -92,7 +96,6 @@ def watch_scenarios(
             own_folders.remove_unedited()
             _restart()
         stamps.clear()
-        unload_plugin_modules()
 
 
 def _read_stamp(path: Path) -> _Stamp:
