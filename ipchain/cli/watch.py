@@ -9,7 +9,7 @@ import os
 import shutil
 import sys
 import time
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
@@ -56,7 +56,7 @@ def watch_scenarios(
     def add_input(path: Path) -> None:
         # The stamp from before the first read shows a save during the run.
         if path not in stamps:
-            stamps[path] = _read_stamp(path)
+            stamps[path] = _read_stamp(path, files.junit)
 
     while True:
         reports = CiReports(files.junit, files.summary_md)
@@ -84,13 +84,13 @@ def watch_scenarios(
         own_folders.add_new(reports)
         if reports.runs or reports.comparisons:
             files = replace(files, open_page=False)  # the browser's tab can be reloaded
-        names = [str(path) for path, stamp in stamps.items() if stamp is not None] or scenarios
-        print_message(f"\nWatching {format_short_list(names)}. Press Ctrl-C to stop.")
+        existing_paths = [path for path, stamp in stamps.items() if stamp is not None]
+        print_message(f"\nWatching {_format_paths(existing_paths or stamps)}. Press Ctrl-C to stop.")
         del reports
         unload_plugin_modules()
         gc.collect()  # runs pause the collector, and now nobody waits for it
-        changed_paths = _wait_for_changes(law_stamps | stamps)
-        print_message(f"\nChanged: {format_short_list(map(str, changed_paths))}\n")
+        changed_paths = _wait_for_changes(law_stamps | stamps, files.junit)
+        print_message(f"\nChanged: {_format_paths(changed_paths)}\n")
 
         if not law_stamps.keys().isdisjoint(changed_paths):
             own_folders.remove_unedited()
@@ -98,24 +98,34 @@ def watch_scenarios(
         stamps.clear()
 
 
-def _read_stamp(path: Path) -> _Stamp:
+def _format_paths(paths: Iterable[Path]) -> str:
+    """List the paths as they were first written, each file once."""
+    names: dict[str, str] = {}
+    for path in paths:
+        names.setdefault(os.path.realpath(path), str(path))
+    return format_short_list(names.values())
+
+
+def _read_stamp(path: Path, junit_file: Path | None = None) -> _Stamp:
     with suppress(OSError, ValueError):
         if not path.is_dir():
             status = path.stat()
             return status.st_mtime_ns, status.st_ctime_ns, status.st_size, status.st_ino
         # A folder's own time also changes with results, and with an editor's temporary files.
         paths = find_files(path, is_skipped=lambda folder: is_skipped_folder(folder) or is_stored_run(folder))
+        own_output = junit_file.resolve() if junit_file else None
         names = (file.relative_to(path).as_posix() for file in paths)
-        return tuple(name for name in names if is_data_file(name) or name.endswith(".yaml"))
+        input_names = (name for name in names if is_data_file(name) or name.endswith(".yaml"))
+        return tuple(name for name in input_names if (path / name).resolve() != own_output)
     return None
 
 
-def _wait_for_changes(stamps: Mapping[Path, _Stamp]) -> list[Path]:
+def _wait_for_changes(stamps: Mapping[Path, _Stamp], junit_file: Path | None) -> list[Path]:
     """Wait until files have changed and then stayed the same for one interval, since a save takes several steps."""
     previous_stamps = stamps
     while True:
         time.sleep(_POLL_INTERVAL_S)
-        current_stamps = {path: _read_stamp(path) for path in stamps}
+        current_stamps = {path: _read_stamp(path, junit_file) for path in stamps}
         if current_stamps == previous_stamps != stamps:
             return [path for path in stamps if current_stamps[path] != stamps[path]]
         previous_stamps = current_stamps

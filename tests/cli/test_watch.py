@@ -73,8 +73,8 @@ def test_a_save_during_a_run_starts_another_and_ctrl_c_ends_one(tmp_path):
     waiting_plugin = plugin.format("print('in the run', flush=True); time.sleep(100)")
     (tmp_path / "study.py").write_text(plugin.format(f"pathlib.Path('study.py').write_text({waiting_plugin!r})"))
     (tmp_path / FILE).write_text(f"{HEALTHY}  - act\nplugins:\n  act: {{check: study.py:act}}\n")
-    with start_watch(FILE, "--allow-code", "--exit-zero", cwd=tmp_path) as watch:
-        assert "Changed: study.py" in watch.read_until("in the run")
+    with start_watch(".", "--allow-code", "--exit-zero", "--junit", "results.xml", cwd=tmp_path) as watch:
+        assert "Changed: study.py\n" in watch.read_until("in the run")
         exit_code, output = watch.interrupt()
     assert (exit_code, "Traceback" in output) == (130, False)
 
