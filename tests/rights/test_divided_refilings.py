@@ -62,3 +62,14 @@ def test_a_refiled_licence_owes_one_royalty(division, mode):
     steps = (*division, *refuse("license", LICENCE), undated)
     repeated = Story(*steps, step("license", "GB", LICENCE) + " => already-recorded", "jump: 2 years", mode=mode)
     assert repeated.sum_debts() == Story(*steps, "jump: 2 years", mode=mode).sum_debts() > 0
+
+
+def test_a_sale_has_the_day_that_one_office_was_told_and_the_terms_that_another_was(division, mode):
+    story = Story(
+        *division,
+        step("assign", "GB", f"{HALF}, {DAY}"),
+        step("assign", "JP", f"{HALF}, territory: [GB, JP, EM]"),
+        step("assign", "JP", f"{HALF}, territory: [GB, JP, EM], {DAY}") + " => already-recorded",
+        mode=mode,
+    )
+    assert list_shares(story, "cy", "JP") == {Fraction(1, 2)}

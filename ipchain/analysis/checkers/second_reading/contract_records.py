@@ -128,6 +128,8 @@ class OwnerChange(Struct, eq=False):
     entries: list[str] = []
     number: int = 0
     """How many changes were entered before it."""
+    undated_terms: set[tuple[object, ...]] = set()
+    """The terms of the entered requests that stated no day, as they were written."""
     covering_acts: dict[OfficeId, Assign] = {}
     """For each office that it covers, the first entered request that does. Each may name only some offices."""
     recorded_at: set[OfficeId] = set()

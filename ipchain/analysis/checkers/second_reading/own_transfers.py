@@ -25,6 +25,7 @@ from ipchain.analysis.checkers.second_reading.contract_records import (
     ChangeRequest,
     ContractReading,
     OwnerChange,
+    list_terms,
 )
 from ipchain.analysis.checkers.second_reading.dealing_refusals import is_territorial_assignment, list_own_parts
 from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
@@ -120,6 +121,8 @@ def _note_change(change: OwnerChange, scoped_act: acts.Assign, case: EntryContex
         change.contract_day = scoped_act.signed_on or case.request_day or case.day
     change.entries.append(case.event.entry)
     change.covering_acts = dict.fromkeys(covered_offices, scoped_act) | change.covering_acts
+    if case.reading.request and not case.stated_signing_day:
+        change.undated_terms.add(list_terms(case.reading.request))
     change.is_coverage_known &= all(
         case.book.is_live_on(record, office, case.day) is not None for office in record.parts
     )

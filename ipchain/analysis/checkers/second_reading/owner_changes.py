@@ -9,7 +9,7 @@ from fractions import Fraction
 
 from msgspec.structs import replace
 
-from ipchain.analysis.checkers.second_reading.contract_history import list_descendants
+from ipchain.analysis.checkers.second_reading.contract_history import list_contracts, list_descendants
 from ipchain.analysis.checkers.second_reading.contract_records import Contract, ContractReading, OwnerChange, list_terms
 from ipchain.analysis.checkers.second_reading.licences import classes_overlap
 from ipchain.analysis.checkers.second_reading.record import LIVE_STATES, WIPO, EntryContext, RightState
@@ -61,6 +61,8 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
     if case.stated_signing_day and contract:
         return next((change for change in changes if contract.key in change.entries), None)
     if case.stated_signing_day:
+        if change := _find_change_dated_elsewhere(act, equal_changes, case):
+            return change
         refused_changes = (change for change in changes if not change.entries and not change.name)
         terms = (list_terms(act), act.signed_on)
         return next(
@@ -79,6 +81,20 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
             is_entered_here = office == case.office and not request.reason
             if not is_entered_here and case.office in request.covered_offices and set(request.classes) == classes:
                 return change
+    return None
+
+
+def _find_change_dated_elsewhere(act: Assign, changes: Sequence[OwnerChange], case: EntryContext) -> OwnerChange | None:
+    """Find the change that one register has entered with this request's terms, and another with its day."""
+    if not case.book.resolves_scope:
+        return None
+    day = case.stated_signing_day
+    terms = list_terms(act)
+    dated_entries = {contract.key for contract in list_contracts(case) if contract.stated_day == day}
+    for change in reversed(changes):
+        is_equal = terms in change.undated_terms and not dated_entries.isdisjoint(change.entries)
+        if is_equal and not was_sold_back(act, change.entries[0], day, case):
+            return change
     return None
 
 
