@@ -2,7 +2,8 @@
 
     python -m tests.campaigns.watched_edits [--edits 50]
 
-Each edit changes the time of a sale, the protocol and the plugin. Every tenth is preceded by a syntax error.
+Each edit changes the time of a sale and the protocol, and every second one the plugin, which keeps state in a variable.
+Every tenth is preceded by a syntax error.
 All files must be equal but provenance.json, which holds clock times. No other folder may remain, and the resident
 memory after the last run must be less than 1.5 times that after the first.
 """
@@ -64,7 +65,7 @@ class Measurement(NamedTuple):
 
 def save_version(folder, number):
     scenario = SCENARIO.format(protocol=PROTOCOLS[number % len(PROTOCOLS)], sold_at_ms=10_000 + 100 * number)
-    save_by_replacing(folder / "study.py", PLUGIN.format(offset=number))
+    save_by_replacing(folder / "study.py", PLUGIN.format(offset=(number + 1) // 2))
     save_by_replacing(folder / "sale.ipchain.yaml", scenario)
 
 

@@ -21,6 +21,7 @@ def retitle(title):
     return HEALTHY.replace("A mark is registered while nothing goes wrong", title)
 
 
+@pytest.mark.slow
 def test_a_command_that_no_edit_can_correct_ends(tmp_path):
     assert ipchain("run", "--watch", cwd=tmp_path).code == 2
     assert ipchain("run", "--watch", FILE, "--jobs", "0", cwd=tmp_path).code == 2
