@@ -189,10 +189,10 @@ def _find_contract_day(action: License, requested_on: date) -> date:
 
 
 def _trace_grantors(sublicence: Asked, earlier_licences: Sequence[Asked]) -> Asked:
-    """Fill in the grantors of a sub-licence from its licensor's newest licence."""
+    """Fill in the grantors of a sub-licence from its licensor's newest recorded licence."""
     licensor = sublicence.action.licensor
     for head in reversed(earlier_licences):
-        if head.is_on_record and head.action.licensee == licensor and head.action.sublicence:
+        if head.action.licensee == licensor and head.action.sublicence:
             return replace(sublicence, grantors=(*head.grantors, licensor))
     return replace(sublicence, grantors=(licensor,))
 
@@ -216,20 +216,26 @@ def _classify_conflicts(
     true_conflicts: dict[tuple[str, str], None] = {}
     detected: list[tuple[str, str]] = []
     false_rejections: list[str] = []
-    by_right: dict[str, list[Asked]] = {}
+    recorded_by_right: dict[str, list[Asked]] = {}
+    exclusive_by_right: dict[str, list[Asked]] = {}
     for index, request in enumerate(requests):
-        same_right = by_right.setdefault(request.action.right, [])
+        recorded = recorded_by_right.setdefault(request.action.right, [])
+        exclusive = exclusive_by_right.setdefault(request.action.right, [])
         if isinstance(request, _Ending):
-            same_right[:] = [_apply_ending(request, licence) for licence in same_right]
+            recorded[:] = [_apply_ending(request, licence) for licence in recorded]
+            exclusive[:] = [licence for licence in recorded if licence.action.exclusive]
             continue
-        later = request if request.grantors else _trace_grantors(request, same_right)
-        same_right.append(later)
-        if index < imported_count or later.refused_for not in {"", _CONFLICT_REASON}:
+        later = request if request.grantors else _trace_grantors(request, recorded)
+        is_judged = index >= imported_count and later.refused_for in {"", _CONFLICT_REASON}
+        rivals = recorded if later.action.exclusive else exclusive
+        conflicting = [earlier for earlier in rivals if _are_in_conflict(later, earlier, regions)] if is_judged else []
+        if later.is_on_record:
+            recorded.append(later)
+            if later.action.exclusive:
+                exclusive.append(later)
+        if not is_judged:
             continue
 
-        conflicting = [
-            earlier for earlier in same_right[:-1] if earlier.is_on_record and _are_in_conflict(later, earlier, regions)
-        ]
         for earlier in conflicting:
             pair = (later.reference, earlier.reference)
             if pair[::-1] in true_conflicts:  # a further recordal of the earlier licence
@@ -255,10 +261,9 @@ def _are_related(later: Asked, earlier: Asked) -> bool:
 
 
 def _are_in_conflict(later: Asked, earlier: Asked, regions: Regions) -> bool:
+    """Return whether two licences conflict, of which at least one is exclusive."""
     later_terms = later.action
     earlier_terms = earlier.action
-    if not later_terms.exclusive and not earlier_terms.exclusive:
-        return False
     return (
         goods_overlap(later_terms.part_of, earlier_terms.part_of)
         and territories_overlap(later_terms.territory, earlier_terms.territory, regions)

@@ -11,6 +11,7 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.rights.licences import Regions
 from ipchain.rights.neighbours import Neighbours
 from ipchain.rights.parts import RegisterPart
+from ipchain.rights.recordal_index import RecordalIndex
 from ipchain.rights.recorded_act import RecordedAct
 from ipchain.rights.replica.dealing_queries import DealingQueries
 from ipchain.rights.replica.store import RegisterStore
@@ -93,6 +94,10 @@ class RuleQueries:
     def get_filed_parts(self, office: OfficeId, kind: Kind, number: str) -> tuple[RegisterPart, ...]:
         """Return the parts of a right filed at this office today. A day's filings without a number share one tuple."""
         return self._store.get_filed_parts(office, kind, number, self.backdated_to or self.today)
+
+    def index_recordals(self, right: Right) -> RecordalIndex:
+        """Index the recordals of this right, which need not be the stored one."""
+        return self._store.recordal_indexes.index(right)
 
     def list_lineage_dealings(self, name: RightId) -> list[RecordedAct]:
         """List the dealings in a right, after those in its parent up to the one that split it off."""

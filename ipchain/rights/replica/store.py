@@ -17,6 +17,7 @@ from ipchain.rights.family import list_family
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.packed_store import PackedDealings, PackedRights
 from ipchain.rights.parts import RegisterPart, open_part
+from ipchain.rights.recordal_index import RecordalIndexCache
 from ipchain.rights.recorded_act import RecordedAct
 from ipchain.rights.recorded_dealings import ActsByOffice
 from ipchain.rights.refused_licences import RefusedRequest, add_refused_licences
@@ -73,6 +74,7 @@ class RegisterStore:
         # Not replicated: the queue of items to publish, and what is derived on demand.
         self._written_items: list[WrittenItems] = []
         self.search_index: Final = SearchIndex(self.rights, law.laws)
+        self.recordal_indexes: Final = RecordalIndexCache()
         self._acts_by_office: ActsByOffice | None = None
         self._latest_filed_parts: dict[tuple[OfficeId, Kind], tuple[RegisterPart, ...]] = {}
         """The parts of the newest filing of each office and kind, under the law in force."""

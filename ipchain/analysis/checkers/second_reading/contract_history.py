@@ -9,6 +9,7 @@ from ipchain.analysis.checkers.second_reading.contract_records import (
     Contract,
     ContractHistory,
     Dealing,
+    FamilyContracts,
     RefusedGrant,
     RequestId,
     Sale,
@@ -22,6 +23,7 @@ from ipchain.rights.contract_terms import Recordal, digest_terms
 from ipchain.rights.record_items import DealingItem, RecordItem
 
 _NO_HISTORY: Final = ContractHistory()
+_NO_CONTRACTS: Final = FamilyContracts()
 
 
 def get_history(record: RightState) -> ContractHistory:
@@ -34,9 +36,18 @@ def _ensure_history(record: RightState) -> ContractHistory:
     return record.contracts
 
 
+def get_family_contracts(record: RightState, book: RecordBook) -> FamilyContracts:
+    """Return the contracts in the right and all its relatives, only to be read."""
+    return book.contracts.get(record.name.partition("/")[0], _NO_CONTRACTS)
+
+
+def _ensure_family_contracts(record: RightState, book: RecordBook) -> FamilyContracts:
+    return book.contracts.setdefault(record.name.partition("/")[0], FamilyContracts())
+
+
 def list_contracts(case: EntryContext) -> Sequence[Contract]:
     """List the contracts in the entry's right and all its relatives, oldest first."""
-    return case.book.contracts.get(case.record.name.partition("/")[0], ())
+    return get_family_contracts(case.record, case.book).contracts
 
 
 def list_descendants(record: RightState, book: RecordBook) -> list[RightState]:
@@ -71,7 +82,7 @@ def note_entry(case: EntryContext, *, is_named: bool) -> None:
     record = case.record
     request = case.reading.request
     if contract := case.reading.contract:
-        contract.requests.add((case.office, case.event.reference))
+        _ensure_family_contracts(record, case.book).note_request(contract, (case.office, case.event.reference))
 
     if case.is_accepted:
         # The rights of a load stay compact, unless a later request can match.
@@ -145,6 +156,7 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
         history.recordals.add(event.entry)
         return
 
+    family = _ensure_family_contracts(case.record, case.book)
     if contract is None:
         digest = identity.extract_of or digest_terms(act)
         contract = Contract(event.entry, get_contract_name(case), (), digest, getattr(act, "signed_on", 0) or case.day)
@@ -154,19 +166,19 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
         contract.sale_count = len(history.sales)
         changes = case.book.owner_changes.get(case.original_record.name, ())
         contract.change_count = sum(bool(change.entries) for change in changes)
-        case.book.contracts.setdefault(case.original_record.name, []).append(contract)
+        family.add(contract)
 
     is_extract = bool(identity.extract_of)
     if not is_extract and not contract.terms:  # an own register may match a request that names other offices
         contract.terms = list_terms(act)
     contract.stated_day = contract.stated_day or case.stated_signing_day
-    contract.requests.add(case.first_request)
-    if refiled_grant := case.reading.refiled_grant:
-        contract.requests.add(refiled_grant.first_request)
     first_office, _ = case.first_request
     contract.recordals.append(
         TrackedRecordal(case.office, event.reference, event.entry, case.day, first_office, is_extract)
     )
+    family.note_request(contract, case.first_request)
+    if refiled_grant := case.reading.refiled_grant:
+        family.note_request(contract, refiled_grant.first_request)
     history.keys.add(contract.key)
     history.recordals.add(event.entry)
 
@@ -271,19 +283,20 @@ def _note_published_recordal(item: Recordal, record: RightState, case: EntryCont
     entry = item.entry.hex()
     day = item.concluded_on.toordinal()
     request = (item.first_office, item.first_reference)
-    contracts = case.book.contracts.setdefault(record.name.partition("/")[0], [])
+    family = _ensure_family_contracts(record, case.book)
+    contracts = family.contracts
     contract = next((contract for contract in contracts if contract.name == item.contract), None)
     contract = contract or next((contract for contract in reversed(contracts) if _is_recordal_of(item, contract)), None)
     if contract is None:
         contract = Contract(entry, "", (), item.terms, day)
-        contracts.append(contract)
+        family.add(contract)
     contract.name = item.contract
 
     if all(recordal.entry != entry for recordal in contract.recordals):
         recordal = TrackedRecordal(item.office, item.reference, entry, day, item.first_office, item.is_extract)
         contract.recordals.append(recordal)
     contract.stated_day = contract.stated_day or item.signed_on
-    contract.requests.add(request)
+    family.note_request(contract, request)
     history = _ensure_history(record)
     history.keys.add(contract.key)
     history.recordals.add(entry)

@@ -1,5 +1,6 @@
 """What the checkers keep about contracts and their recordals. `contracts` has the rules. Days are date ordinals."""
 
+from collections.abc import Iterable
 from fractions import Fraction
 from typing import Final, NamedTuple
 
@@ -57,6 +58,8 @@ class Contract(Struct):
     """The right that its first request named, or that it was routed to."""
     refused_day: int = 0
     """The day of signing that its first request stated, if that was refused and one without a day was entered."""
+    number: int = 0
+    """Its place in `FamilyContracts.contracts`."""
 
     @property
     def asked_offices(self) -> set[OfficeId]:
@@ -67,6 +70,43 @@ class Contract(Struct):
     def whole_recordals(self) -> list[TrackedRecordal]:
         """The recordals that are not extracts."""
         return [recordal for recordal in self.recordals if not recordal.is_extract]
+
+
+class EqualContracts(Struct):
+    """The contracts with one list of terms or one digest, by their numbers, and all their offices and days."""
+
+    numbers: set[int] = set()
+    asked_offices: set[OfficeId] = set()
+    stated_days: set[int] = set()
+
+
+class FamilyContracts(Struct):
+    """The contracts in a right and all its divisions, oldest first, with their indexes."""
+
+    contracts: list[Contract] = []
+    by_name: dict[str, Contract] = {}
+    by_terms: dict[tuple[object, ...] | bytes, EqualContracts] = {}
+    by_request: dict[RequestId, set[int]] = {}
+
+    def add(self, contract: Contract) -> None:
+        """Append a new contract."""
+        contract.number = len(self.contracts)
+        self.contracts.append(contract)
+
+    def note_request(self, contract: Contract, request: RequestId) -> None:
+        """Add a request to its contract, and index what the contract has become by it."""
+        contract.requests.add(request)
+        self.by_request.setdefault(request, set()).add(contract.number)
+        self.by_name.setdefault(contract.name, contract)
+        for terms in (contract.digest, contract.terms):
+            equals = self.by_terms.setdefault(terms, EqualContracts())
+            equals.numbers.add(contract.number)
+            equals.asked_offices |= contract.asked_offices
+            equals.stated_days.add(contract.stated_day)
+
+    def list_newest_first(self, numbers: Iterable[int]) -> list[Contract]:
+        """List the contracts with these numbers."""
+        return [self.contracts[number] for number in sorted(set(numbers), reverse=True)]
 
 
 class RefusedGrant(NamedTuple):

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from ipchain.analysis.checkers.second_reading import owner_changes, refused_licences
 from ipchain.analysis.checkers.second_reading.contract_history import (
+    get_family_contracts,
     get_history,
     list_contracts,
     list_descendants,
@@ -109,18 +110,25 @@ def _read_dealing(
 
 def _find_contract(act: Dealing, case: EntryContext) -> Contract | None:
     """Find the recorded contract of a request: by its name, by another copy of it, or else by its terms."""
-    contracts = list_contracts(case)
+    family = get_family_contracts(case.record, case.book)
     if name := case.identity.contract:
-        return next((contract for contract in contracts if contract.name == name), None)
-
-    equal_contracts = _select_with_terms(act, contracts[::-1], case)
-    for contract in equal_contracts:
-        if case.identity.first_reference and case.first_request in contract.requests:
-            return contract
-    if isinstance(act, Pay):
+        return family.by_name.get(name)
+    if case.identity.first_reference:
+        requested_contracts = family.list_newest_first(family.by_request.get(case.first_request, ()))
+        if copied_contracts := _select_with_terms(act, requested_contracts, case):
+            return copied_contracts[0]
+    if isinstance(act, Pay) or not family.contracts:
         return None
 
     day = case.stated_signing_day
+    keys = (list_terms(act), digest_terms(act), case.identity.extract_of)
+    groups = [family.by_terms[key] for key in keys if key in family.by_terms]
+    is_day_known = any(day and day in group.stated_days for group in groups)
+    if not is_day_known and all(group.asked_offices == {case.first_request[0]} for group in groups):
+        return None  # a sale needs its day to match, and `_is_new_grant` holds for each licence or pledge
+
+    contracts = family.list_newest_first(number for group in groups for number in group.numbers)
+    equal_contracts = _select_with_terms(act, contracts, case)
     candidates = [contract for contract in equal_contracts if _has_same_object(act, contract, case)]
     candidates = [contract for contract in candidates if not _is_for_less(act, contract, case)]
     if isinstance(act, License):
@@ -134,13 +142,12 @@ def _find_contract(act: Dealing, case: EntryContext) -> Contract | None:
     candidates = same_day + [contract for contract in candidates if not (day and contract.stated_day)]
     if not all(_is_end_visible(act, contract, case) for contract in candidates):
         return None
-    candidates = [
-        contract for contract in candidates if case.first_request[0] not in _map_refiled_offices(contract, case.record)
-    ]
     for contract in candidates:
+        if _is_new_grant(act, contract, case) or case.first_request[0] in _map_refiled_offices(contract, case.record):
+            continue
         request_day = max(case.day, contract.concluded_day)
         is_over = has_ended(act, contract, case, request_day) or _has_ended_with_right(contract, case, request_day)
-        if not is_over and not _is_new_grant(act, contract, case):
+        if not is_over:
             return contract
     return None
 

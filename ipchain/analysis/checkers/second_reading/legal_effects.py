@@ -18,6 +18,8 @@ from ipchain.rights.legal_profile import Effect, Kind, LegalProfile
 
 _RANK: Final = "registers.KIND.rank"
 
+LicenceRecordals = dict[tuple[str, str], list[GrantedLicence]]
+
 
 class _RecordalRule(NamedTuple):
     """The class of effect to which a reason belongs, and its result. `is_recorded` is None if that does not matter."""
@@ -42,12 +44,14 @@ _RULE_BY_REASON: Final[Mapping[str, _RecordalRule]] = {
 }
 
 
-def compare_effect(event: EffectShown, record: RightState, book: RecordBook, day: int) -> Comparisons:
+def compare_effect(
+    event: EffectShown, record: RightState, licence_recordals: LicenceRecordals, book: RecordBook, day: int
+) -> Comparisons:
     """Compare the effect of an act on this day with the entries, if its right is undivided and was never refiled."""
     if record.is_divided or record.parent_name or record.refilings or event.office in record.pending_designations:
         return
 
-    recordals = _list_licence_recordals(event, record)
+    recordals = licence_recordals.get((event.recorded_at, event.act), [])
     yield from _compare_end(event, "ended-with-right", book.is_live_on(record, event.office, day))
     if recordals:
         yield from _compare_end(event, "licence-ended", _is_licence_running(recordals, day))
@@ -93,11 +97,16 @@ def _compare_end(event: EffectShown, end_reason: str, lasts: bool | None) -> Com
         yield "effect-end", (event.act, event.reason if event.reason == end_reason else ""), (event.act, "")
 
 
-def _list_licence_recordals(event: EffectShown, record: RightState) -> list[GrantedLicence]:
-    """List the recordals of the licence that the event is about. Empty if it is another act, or was refused."""
-    own_recordals = [licence for licence in record.licences if licence.request == (event.recorded_at, event.act)]
-    contracts = {licence.contract for licence in own_recordals if licence.contract}
-    return [licence for licence in record.licences if licence in own_recordals or licence.contract in contracts]
+def map_licence_recordals(record: RightState) -> LicenceRecordals:
+    """Map the office and reference of each accepted request for a licence to all recordals of that licence."""
+    requests_by_contract: dict[str, set[tuple[str, str]]] = {}
+    for licence in record.licences:
+        requests_by_contract.setdefault(licence.contract, set()).add(licence.request)
+    recordals: LicenceRecordals = {}
+    for licence in record.licences:
+        for request in requests_by_contract[licence.contract] if licence.contract else (licence.request,):
+            recordals.setdefault(request, []).append(licence)
+    return recordals
 
 
 def _is_licence_running(recordals: list[GrantedLicence], day: int) -> bool | None:

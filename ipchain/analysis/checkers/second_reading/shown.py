@@ -183,7 +183,7 @@ def _restate_notice(pledge: Deal, rival: Deal, record: RightState, book: RecordB
     family_name = record.name.partition("/")[0]
 
     def find_references(deal: Deal) -> set[str]:
-        for contract in book.contracts.get(family_name, ()):
+        for contract in contract_history.get_family_contracts(record, book).contracts:
             if (deal.office, deal.reference) in contract.requests:
                 refused = contract_history.list_refused_requests(contract.name, contract.requests, record, book)
                 return {reference for _, reference in contract.requests} | {request.reference for request in refused}
