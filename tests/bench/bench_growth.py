@@ -109,6 +109,10 @@ CASES = {
     "sales": (on_one_right("assign"), 200),
     "renewals": (on_one_right("renew"), 200),
     "licence-steps": (in_steps("license: {right: r, at_office: EM, from: a, to: b, territory: [EM]}"), 100),
+    "named-licences": (
+        in_steps("license: {right: r, at_office: EM, from: a, to: b, territory: [EM], contract: c{number}}"),
+        100,
+    ),
     "uses": (in_steps("use: {right: r, at_office: EM, by: a}"), 100),
     "corrections": (in_steps("correct: {right: r, at_office: EM, grounds: slip {number}}"), 100),
     "pledges": (

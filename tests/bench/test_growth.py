@@ -50,7 +50,7 @@ def find_quadratic_functions(case, folder):
     return quadratic_functions - BOUNDED_SCANS
 
 
-@pytest.mark.parametrize("case", ["refusals", "refusals-among-changes", "partitions", "amendments"])
+@pytest.mark.parametrize("case", ["refusals", "refusals-among-changes", "partitions", "amendments", "licence-steps"])
 def test_no_function_is_quadratic(case, tmp_path):
     assert find_quadratic_functions(case, tmp_path) == set()
 

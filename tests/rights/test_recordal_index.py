@@ -1,0 +1,21 @@
+"""The index of a right's recordals follows the right, whether that grows, goes back or is rewritten."""
+
+from datetime import date
+from types import SimpleNamespace
+
+from ipchain.rights.contract_terms import Recordal
+from ipchain.rights.recordal_index import RecordalIndexCache
+
+
+def test_the_index_has_the_recordals_of_the_right_that_it_was_last_given():
+    day = date(2027, 6, 1)
+    first, second, renamed = (
+        Recordal("EM", reference, reference.encode(), contract, b"terms", 0, day, "r", "EM", reference)
+        for reference, contract in (("1", "a"), ("2", "b"), ("1", "c"))
+    )
+    cache = RecordalIndexCache()
+    for recordals in ((first,), (first, second), (first,), (second, first), (renamed, second)):
+        index = cache.index(SimpleNamespace(id="r", recordals=recordals))
+        expected = [(recordal.contract, [recordal]) for recordal in recordals]
+        assert list(index.by_contract.items()) == expected
+        assert list(index.by_terms[b"terms"].by_contract.items()) == expected
