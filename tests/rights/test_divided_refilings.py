@@ -17,8 +17,9 @@ DAY = "signed: 2029-01-02"
 SCOPES = pytest.mark.parametrize("scope", ["", ", territory: [GB, JP]"], ids=["equal terms", "other terms"])
 
 
-def refuse(verb, details):
-    return step("freeze", "GB"), step(verb, "GB", details) + " => frozen", step("unfreeze", "GB")
+def refuse(verb, details, right="nova"):
+    refusal = step(verb, "GB", details, right) + " => frozen"
+    return step("freeze", "GB", right=right), refusal, step("unfreeze", "GB", right=right)
 
 
 def list_shares(story, party, office):
@@ -58,9 +59,10 @@ def test_a_sale_back_of_the_same_day_separates_a_refiled_sale_from_the_next(offi
 
 
 def test_a_refiled_licence_owes_one_royalty(division, mode):
-    undated = step("license", "GB", f"from: ann, to: lea, territory: [GB, JP], {ROYALTY}")
-    steps = (*division, *refuse("license", LICENCE), undated)
-    repeated = Story(*steps, step("license", "GB", LICENCE) + " => already-recorded", "jump: 2 years", mode=mode)
+    right = "nova/2" if division else "nova"
+    undated = step("license", "GB", f"from: ann, to: lea, territory: [GB, JP], {ROYALTY}", right)
+    steps = (*division, *refuse("license", LICENCE, right), undated)
+    repeated = Story(*steps, step("license", "GB", LICENCE, right) + " => already-recorded", "jump: 2 years", mode=mode)
     assert repeated.sum_debts() == Story(*steps, "jump: 2 years", mode=mode).sum_debts() > 0
 
 

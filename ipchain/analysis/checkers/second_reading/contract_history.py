@@ -4,6 +4,8 @@ from collections.abc import Collection, Sequence
 from copy import deepcopy
 from typing import Final
 
+from msgspec.structs import replace
+
 from ipchain.analysis.checkers.second_reading.contract_records import (
     REASONS_WITHOUT_CONTRACT,
     Contract,
@@ -124,8 +126,17 @@ def _note_refused_grant(act: acts.License | acts.Pledge, case: EntryContext) -> 
         terms=list_terms(act),
         stated_day=case.stated_signing_day,
         change_count=len(case.book.owner_changes.get(family_name, ())),
+        scoped_terms=list_scoped_terms(act, case) if case.book.resolves_scope else (),
     )
     case.book.refused_grant_requests.setdefault(family_name, []).append(grant)
+
+
+def list_scoped_terms(act: acts.License | acts.Pledge, case: EntryContext) -> tuple[object, ...]:
+    """List a grant's terms with the classes that it leaves implicit by naming a division."""
+    record = case.book.records.get(act.right)
+    if act.part_of or record is None or record.nice_classes == case.original_record.nice_classes:
+        return list_terms(act)
+    return list_terms(replace(act, part_of=tuple(record.nice_classes - record.find_sold_classes(case.office))))
 
 
 def list_refused_requests(
@@ -161,7 +172,7 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
         digest = identity.extract_of or digest_terms(act)
         contract = Contract(event.entry, get_contract_name(case), (), digest, getattr(act, "signed_on", 0) or case.day)
         contract.right = act.right if case.slice or not isinstance(act, acts.Assign) else case.record.name
-        contract.refused_day = _find_refused_day(case)
+        contract.refused_request = _find_refused_request(case)
         contract.owners = case.record.owners
         contract.sale_count = len(history.sales)
         changes = case.book.owner_changes.get(case.original_record.name, ())
@@ -183,13 +194,13 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
     history.recordals.add(event.entry)
 
 
-def _find_refused_day(case: EntryContext) -> int:
-    """Find `Contract.refused_day` at the contract's first entry."""
+def _find_refused_request(case: EntryContext) -> RefusedGrant | None:
+    """Find `Contract.refused_request` at the contract's first entry."""
     if case.stated_signing_day or not case.book.resolves_scope:
-        return 0
+        return None
     first_request = (case.reading.refiled_grant or case).first_request
     grants = list_refused_requests(get_contract_name(case), {first_request}, case.record, case.book)
-    return grants[0].stated_day if grants else 0
+    return grants[0] if grants else None
 
 
 def _note_pledgors_divisions(act: acts.Pledge, case: EntryContext) -> None:

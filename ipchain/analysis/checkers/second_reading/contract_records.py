@@ -56,10 +56,10 @@ class Contract(Struct):
     """If each register has its own title: how many changes of owner were entered before its first recordal."""
     right: str = ""
     """The right that its first request named, or that it was routed to."""
-    refused_day: int = 0
-    """The day of signing that its first request stated, if that was refused and one without a day was entered."""
     number: int = 0
     """Its place in `FamilyContracts.contracts`."""
+    refused_request: "RefusedGrant | None" = None
+    """Its first request, if that was refused and one without a day was entered."""
 
     @property
     def asked_offices(self) -> set[OfficeId]:
@@ -122,6 +122,8 @@ class RefusedGrant(NamedTuple):
     stated_day: int
     change_count: int
     """How many changes of owner had been requested before it."""
+    scoped_terms: tuple[object, ...] = ()
+    """From 2027-06, its terms with the classes of the division that it names."""
 
 
 class Sale(Struct):

@@ -16,6 +16,7 @@ from ipchain.analysis.checkers.second_reading.contract_history import (
     list_descendants,
     list_named_family,
     list_refused_requests,
+    list_scoped_terms,
 )
 from ipchain.analysis.checkers.second_reading.contract_records import (
     Contract,
@@ -159,10 +160,17 @@ def _find_refiled_licence(act: Dealing, case: EntryContext) -> Contract | None:
         return None
     if case.record.name.partition("/")[0] not in case.book.refused_grant_requests:
         return None
-    contracts = [
-        contract for contract in list_contracts(case) if contract.refused_day == day and not contract.stated_day
-    ]
-    return next(iter(_select_with_terms(act, contracts, case)), None)
+    for contract in list_contracts(case):
+        grant = contract.refused_request
+        if grant and grant.stated_day == day and not contract.stated_day and _has_refused_terms(act, grant, case):
+            return contract
+    return None
+
+
+def _has_refused_terms(act: Dealing, grant: RefusedGrant, case: EntryContext) -> bool:
+    if not isinstance(act, License | Pledge):
+        return False
+    return grant.terms == list_terms(act) or grant.scoped_terms == list_scoped_terms(act, case)
 
 
 def _find_refiled_grant(act: Dealing, case: EntryContext) -> RefusedGrant | None:
@@ -173,7 +181,7 @@ def _find_refiled_grant(act: Dealing, case: EntryContext) -> RefusedGrant | None
         return None
 
     for grant in case.book.refused_grant_requests.get(case.record.name.partition("/")[0], ()):
-        if (grant.office, grant.terms) != (case.office, list_terms(act)):
+        if grant.office != case.office or not _has_refused_terms(act, grant, case):
             continue
         is_entered = any(_is_request_for(grant, contract) for contract in list_contracts(case))
         if not is_entered and not _has_bought_since(get_grantor(act), grant, case):
