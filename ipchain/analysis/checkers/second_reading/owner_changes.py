@@ -61,8 +61,8 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
     if case.stated_signing_day and contract:
         return next((change for change in changes if contract.key in change.entries), None)
     if case.stated_signing_day:
-        if change := _find_change_dated_elsewhere(act, equal_changes, case):
-            return change
+        if dated_change := _find_change_dated_elsewhere(act, equal_changes, case):
+            return dated_change
         refused_changes = (change for change in changes if not change.entries and not change.name)
         terms = (list_terms(act), act.signed_on)
         return next(
