@@ -25,8 +25,11 @@ from tests.bench import bench_madrid, short_workloads
 from tests.bench.short_workloads import FUZZ, WORKLOADS
 from tests.bench.sides import LAST_RELEASE, Side, open_sides, run_in_slices
 from tests.support import other_checkout
+from tests.support.paths import ROOT
 
+SALE = ROOT / "tests" / "bench" / "inputs" / "sale.ipchain.yaml"
 COMMANDS = {
+    "sale": ("`ipchain run` of the README's scenario", ("run", str(SALE))),
     "cable-cut": ("`ipchain run cable-cut`", ("run", "cable-cut")),
     "fuzz": ("`ipchain fuzz raft`, 30 schedules", (*FUZZ, "--seeds", "0-29")),
     "madrid": ("a hundredth of `year-of-madrid`", bench_madrid.build_arguments(0.01)),

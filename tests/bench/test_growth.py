@@ -50,9 +50,18 @@ def find_quadratic_functions(case, folder):
     return quadratic_functions - BOUNDED_SCANS
 
 
-@pytest.mark.parametrize("case", ["refusals", "refusals-among-changes", "partitions", "amendments", "licence-steps"])
+@pytest.mark.parametrize(
+    "case", ["refusals", "refusals-among-changes", "partitions", pytest.param("licence-steps", marks=pytest.mark.broad)]
+)
 def test_no_function_is_quadratic(case, tmp_path):
     assert find_quadratic_functions(case, tmp_path) == set()
+
+
+def test_a_motion_does_not_revisit_the_earlier_ones(tmp_path):
+    """The charts change their method at these sizes, so only the functions that once scanned all motions are held."""
+    small, large = (count_lines("amendments", size, tmp_path) for size in (4, 12))
+    for function in ("amend_constitution", "_remove_leavers", "find_voting_days"):
+        assert 0 < large[function] <= 3.5 * small[function], function
 
 
 def test_a_planted_scan_of_all_faults_is_found(monkeypatch, tmp_path):
