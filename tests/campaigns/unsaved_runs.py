@@ -2,8 +2,8 @@
 
     python -m tests.campaigns.unsaved_runs [NAME ...]
 
-Each shipped single run outside `large/` is run plainly, with `--save failures`, and with `--json` as well. The exit
-code, the trace hash, the warnings and the JSON must be equal, and only a run that does not pass may leave a folder.
+Each shipped single run outside `large/` is run plainly, and with `--save failures`. The exit code, the trace hash
+and the warnings must be equal, and only a run that does not pass may leave a folder.
 The output must be that of the plain run but for the report's path. It may be the verdict alone if the plain run's
 summary has no alert, unmet check or remark.
 """
@@ -44,15 +44,12 @@ def find_differences(*arguments):
         stored = Path(first, "runs/latest/summary.json").read_text(encoding="utf-8")
         unsaved = ipchain("run", *arguments, "--save", "failures", cwd=second)
         has_folder = any(Path(second).iterdir())
-        as_json = ipchain("run", *arguments, "--save", "failures", "--json", cwd=second)
-        has_folder |= any(Path(second).iterdir())
 
     summary = msgspec.json.decode(stored, type=Summary)
     is_verdict_only = "Reproduce:" not in unsaved.out
     comparisons = {
-        "exit code": plain.code == unsaved.code == as_json.code,
+        "exit code": plain.code == unsaved.code,
         "warnings": plain.err == unsaved.err,
-        "JSON": as_json.out.strip() == stored.strip(),
         "folder": has_folder == (plain.code != 0),
         "path": ("report.html" in unsaved.out) == has_folder,
         "trace hash": has_folder or f"trace {summary.trace_sha256[:12]}" in unsaved.out,

@@ -77,6 +77,12 @@ def test_junit_has_the_checks_and_alerts_of_unsaved_runs(here):
     assert list_saved(here) == []
 
 
+def test_json_is_the_summary_of_a_plain_run(here):
+    unsaved = run(here, "stall", "--json")
+    assert list_saved(here) == []
+    assert json.loads(unsaved.out) == json.loads(ipchain("run", "stall.ipchain.yaml", "--json", cwd=here).out)
+
+
 def test_the_variable_of_explore_does_not_reach_run(here):
     output = ipchain("run", "healthy.ipchain.yaml", cwd=here, IPCHAIN_SAVE="found.yaml", IPCHAIN_SAVE_RUNS="failures")
     assert output.code == 0, output
