@@ -12,6 +12,7 @@ import re
 import sys
 import tempfile
 from pathlib import Path
+from unittest import mock
 
 import msgspec
 
@@ -37,6 +38,7 @@ def list_findings(summary):
         yield summary.answer.register
 
 
+@mock.patch("ipchain.cli.printer._UNATTENDED_PROGRESS_DELAY_US", 10**12)  # progress lines depend on the load
 def find_differences(*arguments):
     """List what `--save failures` gets wrong about the run with these arguments."""
     with tempfile.TemporaryDirectory() as first, tempfile.TemporaryDirectory() as second:
