@@ -175,3 +175,23 @@ def test_the_administrator_of_a_pledgor_who_has_since_sold_is_no_stranger_to_the
         step("pledge", "JP", pledge),
         step("pledge", "GB", "from: bob, to: cy, consent: [bank, lea]") + " => consent-by-stranger",
     )
+
+
+@pytest.mark.parametrize("mode", OWN_REGISTERS)
+@pytest.mark.parametrize(
+    "request_at_court",
+    [
+        "publish: {contents_of: s3, at_office: QP} => not-depositor",
+        "disclose: {contents_of: s3, at_office: QP, to: [EM]}",
+        "deposit: {right: nova, at_office: QP, by: ann, kind: work, text: sketch} => no-part-here",
+    ],
+)
+def test_what_a_court_does_with_a_deposit_in_its_own_name_is_no_order_for_its_register(request_at_court, mode):
+    Story(
+        step("assign", "GB", "from: ann, to: bob, share: 1/3"),
+        "jump: 1 day",
+        "deposit: {right: nova, at_office: GB, by: ann, kind: work, text: sketch, to: [QP]}",
+        request_at_court,
+        mode=mode,
+        head=HEAD.replace("near: GB", "near: JP"),
+    )

@@ -30,10 +30,20 @@ _ROUTES_KEPT_BY_WIPO: Final = frozenset(("madrid", "hague"))
 """WIPO keeps the title of these designations (Madrid Protocol Art. 9; Hague Geneva Act Art. 16)."""
 
 
+def is_order(act: acts.Action | None) -> bool:
+    """Return whether an act is an order if a court signs it. A dealing states that itself.
+
+    A court files, deposits and passes on contents in its own name, and not for the register that it binds.
+    """
+    is_own_act = isinstance(act, acts.Register | acts.Deposit | acts.HandOut | acts.Publish)
+    return not is_own_act and getattr(act, "ordered", True)
+
+
 def find_judging_office(case: EntryContext) -> OfficeId:
     """Find the register by which the entry is judged. The event of a refused order names only the court."""
-    is_order = case.has_passed_formalities and getattr(case.act, "ordered", True)
-    return case.book.courts.get(case.office, case.office) if is_order else case.office
+    if case.has_passed_formalities and is_order(case.act):
+        return case.book.courts.get(case.office, case.office)
+    return case.office
 
 
 def load_title(case: EntryContext) -> None:
