@@ -169,7 +169,7 @@ def _run(
     if output.json:
         _print_summaries(finished, compared, len(planned))
     if files.open_page and code is not Exit.INTERRUPTED:
-        _open_page([*finished, *compared])
+        open_report([*finished, *compared])
     return code
 
 
@@ -195,17 +195,22 @@ def _only_json_on_stdout(output: OutputOptions) -> AbstractContextManager[object
     return redirect_stdout(sys.stderr if output.json else sys.stdout)
 
 
-def _open_page(results: Sequence[RunOutcome | FinishedComparison]) -> None:
-    """Open the report of the first run that did not pass, else that of the last run."""
+def open_report(results: Sequence[RunOutcome | FinishedComparison], open_folder: Path | None = None) -> Path | None:
+    """Open the report of the first run that did not pass, else that of the last run. Return the folder now on show.
+
+    The browser already shows the report in `open_folder`, so that one is not opened again.
+    """
     from ipchain.cli.report import try_open_in_browser  # noqa: PLC0415 - loads the code of comparisons
 
     saved = [(result.folder, result.exit_code) for result in results if result.folder]
     if not saved:
         if results:
             print_message("note: no report to open: every run passed, and --save failures saved none")
-        return
+        return open_folder
     folder = next((folder for folder, code in saved if code is not Exit.SUCCESS), saved[-1][0])
-    try_open_in_browser(folder / PAGE)
+    if folder != open_folder:
+        try_open_in_browser(folder / PAGE)
+    return folder
 
 
 def _plan_batches(names: Sequence[str], choice: SelectionFlags, settings: RunSettings) -> Iterator[RunBatch]:

@@ -21,7 +21,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.messages import print_message
 from ipchain.cli.options import OutputOptions
 from ipchain.cli.play import FinishedRun
-from ipchain.cli.run import run_scenarios
+from ipchain.cli.run import open_report, run_scenarios
 from ipchain.cli.run_options import FileFlags, RunFlags, SelectionFlags
 from ipchain.errors import UsageError
 from ipchain.foundation.folder_search import find_files, is_archive, is_skipped_folder, is_stored_run
@@ -51,6 +51,7 @@ def watch_scenarios(
     law_folder = Path(str(find_shipped_folder("nodes")))
     law_stamps = {path: _read_stamp(path) for path in (law_folder, *find_files(law_folder, (".yaml", ".csv")))}
     own_folders = _OwnFolders(files.runs_folder)
+    open_folder: Path | None = None
     stamps: dict[Path, _Stamp] = {}
 
     def add_input(path: Path) -> None:
@@ -67,7 +68,7 @@ def watch_scenarios(
                     choice=choice,
                     flags=replace(flags, exit_zero=False),  # it would hide an interruption
                     output=output,
-                    files=files,
+                    files=replace(files, open_page=False),
                     reports=reports,
                     before_runs=own_folders.remove_unedited,
                 )
@@ -82,10 +83,10 @@ def watch_scenarios(
             return code
 
         own_folders.add_new(reports)
-        if reports.runs or reports.comparisons:
-            files = replace(files, open_page=False)  # the browser's tab can be reloaded
+        if files.open_page:
+            open_folder = open_report([*reports.runs, *reports.comparisons], open_folder)
         existing_paths = [path for path, stamp in stamps.items() if stamp is not None]
-        print_message(f"\nWatching {_format_paths(existing_paths or stamps)}. Press Ctrl-C to stop.")
+        print_message(f"\nWatching {_format_paths(existing_paths or map(Path, scenarios))}. Press Ctrl-C to stop.")
         del reports
         unload_plugin_modules()
         gc.collect()  # runs pause the collector, and now nobody waits for it

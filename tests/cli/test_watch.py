@@ -1,5 +1,6 @@
 """`ipchain run --watch`, as a process whose output is piped."""
 
+import re
 import shutil
 
 import pytest
@@ -29,7 +30,7 @@ def test_a_command_that_no_edit_can_correct_ends(tmp_path):
     assert "--watch" in ipchain("run", "--watch", "run.zip", cwd=tmp_path).err
 
 
-@pytest.mark.slow
+@pytest.mark.broad
 def test_after_edits_the_files_equal_those_of_a_fresh_run(tmp_path):
     measurement = watched_edits.measure(tmp_path, edits=2)
     assert measurement.passes, measurement
@@ -41,7 +42,9 @@ def test_watching_goes_on_after_errors_and_removes_only_its_own_unedited_folders
     base = tmp_path / "base.ipchain.yaml"
     (runs / "nova-5").mkdir(parents=True)
     with start_watch(FILE, "--exit-zero", cwd=tmp_path) as watch:
-        assert "there is no file" in watch.read_run()
+        output = watch.read_run()
+        assert "there is no file" in output
+        assert f"Watching {FILE}. " in output
         (tmp_path / FILE).write_text("ipchain: 1\nextends: base.ipchain.yaml\n")
         assert base.name in watch.read_run()
         base.write_text(retitle("First"))
@@ -78,6 +81,19 @@ def test_a_save_during_a_run_starts_another_and_ctrl_c_ends_one(tmp_path):
         assert "Changed: study.py\n" in watch.read_until("in the run")
         exit_code, output = watch.interrupt()
     assert (exit_code, "Traceback" in output) == (130, False)
+
+
+@pytest.mark.broad
+def test_open_shows_a_report_whenever_it_is_in_another_folder(tmp_path):
+    failing = f"{HEALTHY}  - limit: {{metric: commit_latency, stat: median, below: 1 ms}}\n"
+    (tmp_path / FILE).write_text(HEALTHY)
+    with start_watch(FILE, "--open", "--save", "failures", cwd=tmp_path, BROWSER="echo") as watch:
+        outputs = [watch.read_run()]
+        for text in (failing, f"{failing}# same folder", failing.replace("seed: 5", "seed: 6")):
+            save_by_replacing(tmp_path / FILE, text)
+            outputs.append(watch.read_run())
+    opened_folders = [re.findall(r"file://.*/(.*)/report.html", output) for output in outputs]
+    assert opened_folders == [[], ["nova-5"], [], ["nova-6"]]
 
 
 @pytest.mark.broad
