@@ -53,7 +53,10 @@ def print_plan(batches: Sequence[RunBatch], *, as_json: bool) -> Exit:
         len(comparison.cells) * len(comparison.seeds) for comparison in comparisons
     )
     runs_folder = batches[0].settings.runs_folder
-    print(escape_controls(f"{format_count(run_count, 'run')} would be kept below {runs_folder}. Nothing was run."))
+    saved_runs = format_count(run_count, "run")
+    if any(batch.runs and batch.settings.save == "failures" for batch in batches):
+        saved_runs = f"At most {saved_runs}"
+    print(escape_controls(f"{saved_runs} would be kept below {runs_folder}. Nothing was run."))
     return Exit.SUCCESS
 
 

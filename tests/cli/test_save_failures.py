@@ -93,6 +93,11 @@ def test_open_says_that_there_is_no_report(here):
     assert "no report to open" in run(here, "healthy", "--open").err
 
 
+def test_a_dry_run_promises_no_folder(here):
+    assert "At most 2 runs would be kept" in run(here, "healthy broken", "--dry-run").out
+
+
+@pytest.mark.broad
 def test_comparisons_and_repetitions_are_saved_with_a_warning(here):
     assert "a comparison is always saved" in run(here, "comparison", "--jobs", "1").err
     assert (here / "runs/latest/report.html").is_file()
@@ -104,6 +109,7 @@ def test_comparisons_and_repetitions_are_saved_with_a_warning(here):
     assert "runs/healthy-5/report.html" in output.out
 
 
+@pytest.mark.broad
 def test_a_live_run_that_passes_is_not_saved(here):
     output = run(here, "healthy", "--transport", "memory", "--speed", "max")
     assert output.code == 0, output
