@@ -24,6 +24,8 @@ from ipchain.report.verdict_names import name_run_verdict
 from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.scenario.loader import load, load_for_real_time
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.sections.expectations import Limit
+from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.catalogue import Language
 from ipchain.simulator.plan import Plan, PlannedComparison, PlannedRun
 from ipchain.simulator.runner import Progress, Result, RunObserver, Signatures, add_measurements, run
@@ -179,7 +181,7 @@ def run_and_save(
     if settings.needs_summary or not may_repeat:
         result = simulate()
     else:
-        result = simulate(measured=False)
+        result = simulate(measured=False, keep_messages=_may_limit_messages(scenario))
         if find_run_exit_code(result) is Exit.SUCCESS and not has_findings(result):
             return CleanPass(build_clean_row(result))
         if result.is_interrupted:
@@ -196,6 +198,12 @@ def run_and_save(
         from ipchain.cli.finishing import finish_run  # noqa: PLC0415 - a clean pass needs no reports
 
     return finish_run(planned, settings, result, invocation, stopwatch)
+
+
+def _may_limit_messages(scenario: Scenario) -> bool:
+    """Return whether a `limit` may need the single messages of the trace. One on a time never does."""
+    limits = (expectation.check for expectation in scenario.expect if isinstance(expectation.check, Limit))
+    return any(ALL_METRICS[limit.metric].unit != "time" for limit in limits)
 
 
 def locate_scenario_file(name_or_path: str, scenario: Scenario) -> str:

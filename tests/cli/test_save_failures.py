@@ -49,7 +49,7 @@ def test_a_clean_pass_imports_no_report(here):
     modules = {line.rpartition("|")[2].strip() for line in output.err.splitlines()}
     assert output.code == 0
     assert "ipchain.report.clean_pass" in modules
-    assert modules.isdisjoint({"jinja2", "ipchain.report.summary", "ipchain.report.page.render"})
+    assert modules.isdisjoint({"jinja2", "rich", "ipchain.report.summary", "ipchain.report.page.render"})
 
 
 @pytest.mark.parametrize("jobs", ["1", "2"])

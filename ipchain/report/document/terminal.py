@@ -8,6 +8,7 @@ from collections.abc import Iterable
 from typing import Final, Literal, TextIO
 
 from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, StyledText
+from ipchain.report.document.terminal_text import list_pieces
 
 Tone = Literal["", "good", "bad", "doubt", "faint", "strong", "accent"]
 """The styles that a terminal has. `accent` is for leaders, paths and plots."""
@@ -30,6 +31,15 @@ class TerminalRenderer:
 
     def print_blocks(self, document: Iterable[Block]) -> None:
         """Print the blocks."""
+        document = list(document)
+        is_unicode = (getattr(self.stream, "encoding", None) or "utf-8").lower() == "utf-8"
+        if is_unicode and not self.colour and all(isinstance(block, Paragraph) for block in document):
+            # These need no layout, and rich takes a twentieth of a short command to import.
+            for block in document:
+                print("".join(text for text, _ in list_pieces(block, "")).rstrip(), file=self.stream)
+            self.stream.flush()
+            return
+
         from ipchain.report.document import terminal_layout  # noqa: PLC0415 - rich, which --help does not need
 
         lines = (line for block in document for line in terminal_layout.lay_out_block(block, self.width))
