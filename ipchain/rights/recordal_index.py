@@ -6,6 +6,7 @@ from msgspec import Struct
 
 from ipchain.foundation.names import Digest, OfficeId
 from ipchain.rights.contract_terms import Recordal
+from ipchain.rights.licences import Licence
 from ipchain.rights.right import Right
 
 _MAX_INDEXED_RIGHTS: Final = 256
@@ -21,11 +22,13 @@ class EqualRecordals(Struct):
 
 
 class RecordalIndex(Struct):
-    """The `recordals` of a right by contract and by terms, each in their order."""
+    """The `recordals` of a right by contract and by terms, and its `licences` by entry, each in their order."""
 
     recordals: tuple[Recordal, ...] = ()
     by_contract: dict[str, list[Recordal]] = {}
     by_terms: dict[Digest, EqualRecordals] = {}
+    licences: tuple[Licence, ...] = ()
+    licences_by_entry: dict[Digest, list[Licence]] = {}
 
 
 class RecordalIndexCache:
@@ -35,9 +38,10 @@ class RecordalIndexCache:
         self._indexes: dict[str, RecordalIndex] = {}
 
     def index(self, right: Right) -> RecordalIndex:
-        """Return the index of the right's recordals. It is only to be read, and valid until the next call."""
-        index = self._indexes.pop(right.id, None)
-        if index is None or right.recordals[: len(index.recordals)] != index.recordals:
+        """Return the right's index. It is only to be read, and valid until the next call."""
+        index = self._indexes.pop(right.id, None) or RecordalIndex()
+        has_same_recordals = right.recordals[: len(index.recordals)] == index.recordals
+        if not has_same_recordals or right.licences[: len(index.licences)] != index.licences:
             index = RecordalIndex()
         for recordal in right.recordals[len(index.recordals) :]:
             index.by_contract.setdefault(recordal.contract, []).append(recordal)
@@ -47,6 +51,9 @@ class RecordalIndexCache:
             equals.first_offices.add(recordal.first_office)
             equals.stated_days.add(recordal.signed_on)
         index.recordals = right.recordals
+        for licence in right.licences[len(index.licences) :]:
+            index.licences_by_entry.setdefault(licence.entry, []).append(licence)
+        index.licences = right.licences
 
         if len(self._indexes) >= _MAX_INDEXED_RIGHTS:
             del self._indexes[next(iter(self._indexes))]

@@ -52,6 +52,14 @@ def in_steps(*acts):
     return text
 
 
+def forwarded_licences(count):
+    """Equal licences for two offices, which the first forwards to the second."""
+    licences = in_steps("license: {right: r, at_office: EM, from: a, to: b, territory: [EM, JP]}")(count)
+    extension = "  - {at: 4 s, extend: {right: r, at_office: EM, to: [JP]}}\n"
+    grant = "  - {at: 5 s, grant: {right: r, at_office: JP}}\n"
+    return "recordal: forwarded\n" + licences.replace("  - {at: 6 s,", extension + grant + "  - {at: 6 s,")
+
+
 def repeat_fault(fault, length_s):
     """Build a light load under this fault, which lasts `length_s` and returns after as long again."""
 
@@ -113,6 +121,7 @@ CASES = {
         in_steps("license: {right: r, at_office: EM, from: a, to: b, territory: [EM], contract: c{number}}"),
         100,
     ),
+    "forwarded-licences": (forwarded_licences, 100),
     "uses": (in_steps("use: {right: r, at_office: EM, by: a}"), 100),
     "corrections": (in_steps("correct: {right: r, at_office: EM, grounds: slip {number}}"), 100),
     "pledges": (

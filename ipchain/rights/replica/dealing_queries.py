@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
-from ipchain.foundation.names import Digest, RightId
+from ipchain.foundation.names import Digest, OfficeId, RightId
 from ipchain.rights import clauses
 from ipchain.rights.actions import OWNER_FIELD, Assign, Extend, Pledge, Record
 from ipchain.rights.contract_requests import merge_requests
@@ -39,10 +39,18 @@ class DealingQueries:
 
     def list_lineage_dealings(self, name: RightId) -> list[RecordedAct]:
         """List the dealings in a right, after those in its parent up to the one that split it off."""
+        return self._list_inherited_dealings(name) + self.list_dealings(name)
+
+    def list_request_dealings(self, name: RightId, request: tuple[OfficeId, str]) -> list[RecordedAct]:
+        """List those of `list_lineage_dealings` that have this register and reference."""
+        inherited = [act for act in self._list_inherited_dealings(name) if (act.register, act.reference) == request]
+        return inherited + [act for act in self._store.list_request_acts(name, request) if not act.is_award]
+
+    def _list_inherited_dealings(self, name: RightId) -> list[RecordedAct]:
         parent = self._store.rights[name].divided_from
         inherited = self.list_lineage_dealings(parent) if parent in self._store.rights and parent < name else []
         split = next((index for index, act in enumerate(inherited, 1) if act.divided_right == name), 0)
-        return inherited[:split] + self.list_dealings(name)
+        return inherited[:split]
 
     def list_related_pledges(self, right: Right) -> list[RecordedAct]:
         """List the requests in other divisions about this one's pledges. Their days and notices rank here too."""

@@ -103,6 +103,10 @@ class RuleQueries:
         """List the dealings in a right, after those in its parent up to the one that split it off."""
         return DealingQueries(self._store).list_lineage_dealings(name)
 
+    def list_request_dealings(self, name: RightId, request: tuple[OfficeId, str]) -> list[RecordedAct]:
+        """List those of `list_lineage_dealings` that have this register and reference."""
+        return DealingQueries(self._store).list_request_dealings(name, request)
+
     def build_account_rights(self, name: RightId) -> dict[RightId, Right]:
         """Build the right's family with its refused licences, for royalties. Empty if the stored rights will do."""
         return self._store.build_account_rights(name)

@@ -76,6 +76,8 @@ class RegisterStore:
         self.search_index: Final = SearchIndex(self.rights, law.laws)
         self.recordal_indexes: Final = RecordalIndexCache()
         self._acts_by_office: ActsByOffice | None = None
+        self._request_indexes: dict[RightId, tuple[int, dict[tuple[OfficeId, str], list[int]]]] = {}
+        """For a right, how many of its `act_indexes` were read, and those by register and reference."""
         self._latest_filed_parts: dict[tuple[OfficeId, Kind], tuple[RegisterPart, ...]] = {}
         """The parts of the newest filing of each office and kind, under the law in force."""
 
@@ -146,6 +148,7 @@ class RegisterStore:
             self.acts = PackedDealings() if isinstance(self.rights, PackedRights) else SharedActs([], 0)
             self.act_indexes = {}
             self._acts_by_office = None
+            self._request_indexes = {}
         for act in delta.dealings:
             if act.owners:
                 indexes = self.act_indexes.setdefault(act.action.right, [])
@@ -202,6 +205,16 @@ class RegisterStore:
             part = open_part(office, self.law.laws[office].kinds[kind], number, today, today)
             parts = self._latest_filed_parts[office, kind] = (part,)
         return parts
+
+    def list_request_acts(self, name: RightId, request: tuple[OfficeId, str]) -> list[RecordedAct]:
+        """List the dealings and awards in a right that have this register and reference."""
+        indexes = self.act_indexes.get(name, [])
+        read_count, by_request = self._request_indexes.get(name, (0, {}))
+        for index in indexes[read_count:]:
+            act = self.acts[index]
+            by_request.setdefault((act.register, act.reference), []).append(index)
+        self._request_indexes[name] = (len(indexes), by_request)
+        return [self.acts[index] for index in by_request.get(request, ())]
 
     def list_family_indexes(self, name: RightId) -> list[int]:
         """List the indexes in `acts` of the dealings in the right as it was filed and in all its divisions."""

@@ -337,8 +337,7 @@ def _has_ended_with_right(contract: Contract, case: EntryContext, day: int) -> b
         cells_by_division = [
             select_cells(table, licence.offices, licence.act.part_of or record.nice_classes)
             for record in family
-            for licence in record.licences
-            if licence.entry == recordal.entry
+            for licence in record.index_licences().by_entry.get(recordal.entry, ())
         ]
         if cells_by_division and not any(cells_by_division):
             return True
@@ -359,20 +358,19 @@ def _find_standing_interests(case: EntryContext) -> set[tuple[OfficeId, str]]:
 
 
 def _has_lost_territory(recordal: TrackedRecordal, record: RightState) -> bool:
-    return any(licence.entry == recordal.entry and not licence.offices for licence in record.licences)
+    return any(not licence.offices for licence in record.index_licences().by_entry.get(recordal.entry, ()))
 
 
 def _map_refiled_offices(contract: Contract, record: RightState) -> dict[OfficeId, int | None]:
     """Map the offices of a licence at which the right has ended and was filed again to the day of that end."""
-    return dict(
-        loss for licence in record.licences if licence.contract == contract.key for loss in licence.lost_offices
-    )
+    licences = record.index_licences().by_contract.get(contract.key, ())
+    return dict(loss for licence in licences for loss in licence.lost_offices)
 
 
 def _is_licence_over(recordal: TrackedRecordal, record: RightState, day: int) -> bool:
     if not record.is_tracked_in_detail:
         return recordal.entry in get_history(record).ended_recordals
-    return any(licence.entry == recordal.entry and licence.end_day <= day for licence in record.licences)
+    return any(licence.end_day <= day for licence in record.index_licences().by_entry.get(recordal.entry, ()))
 
 
 def _is_discharged(recordal: TrackedRecordal, case: EntryContext) -> bool:
@@ -466,7 +464,7 @@ def _check_further_grant(
     # A licence also ends with the right. The ordinary rules then refuse it too.
     record = case.record
     for member in list_descendants(case.original_record, case.book) if case.resolves_scope else (record,):
-        for licence in (licence for licence in member.licences if licence.contract == contract.key):
+        for licence in member.index_licences().by_contract.get(contract.key, ()):
             offices = [code for code in licence.offices if case.book.is_live_on(member, code, case.book.ledger_day)]
             class_sets = [member.find_remaining_classes(office) for office in offices]
             class_sets = [classes for classes in class_sets if classes or not member.nice_classes]
@@ -476,8 +474,8 @@ def _check_further_grant(
     if case.first_request[0] != case.event.signer:
         answers = {case.office not in find_covered_offices(act, case, variant.live_offices) for variant in variants}
         yield "office-not-concerned", answers.pop() if len(answers) == 1 else None
-        for licence in record.licences:
-            if licence.entry == contract.key and not licence.is_extract:
+        for licence in record.index_licences().by_entry.get(contract.key, ()):
+            if not licence.is_extract:
                 yield "office-not-concerned", case.office not in licence.offices
 
 

@@ -109,7 +109,7 @@ def _find_scope(act: acts.Action, table: list[Cell], case: EntryContext) -> Scop
         if isinstance(act, acts.Pledge):
             return _is_pledged(act, contract, cell, case)
         is_granted = contract.key in get_history(cell.record).keys
-        licences = (licence for licence in cell.record.licences if licence.contract == contract.key)
+        licences = cell.record.index_licences().by_contract.get(contract.key, ())
         if any(cell.office in licence.offices and not licence.is_extract for licence in licences):
             return True
         return None if is_granted or has_share(act, cell, case) is not False else False
@@ -152,7 +152,7 @@ def _is_released(cell: Cell, case: EntryContext) -> bool:
 
 def _list_ended_grants(record: RightState, contract: str, case: EntryContext) -> list[tuple[OfficeId, tuple[int, ...]]]:
     """List the office and classes of each whole recordal of a contract that has ended in this division."""
-    licences = (licence for licence in record.licences if licence.contract == contract and not licence.is_extract)
+    licences = (licence for licence in record.index_licences().by_contract.get(contract, ()) if not licence.is_extract)
     grants = [(licence.office, licence.act.part_of) for licence in licences if licence.end_day <= case.book.ledger_day]
     grants += ((pledge.office, pledge.goods) for pledge in record.discharged_interests if pledge.contract == contract)
     return grants

@@ -150,7 +150,7 @@ def _is_licence_recorded(event: EffectShown, licence: GrantedLicence, record: Ri
     """Return whether a licence is on record for the reporting office. None if another recordal may count for it."""
     if licence.office == event.office == event.recorded_at:
         return True
-    registers = {other.office for other in record.licences if other.act.licensee == licence.act.licensee}
+    registers = record.index_licences().registers.get(licence.act.licensee, set())
     return False if registers.isdisjoint((event.office, WIPO)) else None
 
 
