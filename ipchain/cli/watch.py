@@ -24,6 +24,7 @@ from ipchain.cli.play import FinishedRun
 from ipchain.cli.run import open_report, run_scenarios
 from ipchain.cli.run_options import FileFlags, RunFlags, SelectionFlags
 from ipchain.errors import UsageError
+from ipchain.foundation.child_processes import build_restart_command
 from ipchain.foundation.folder_search import find_files, is_archive, is_skipped_folder, is_stored_run
 from ipchain.foundation.plugins.modules import unload_plugin_modules
 from ipchain.foundation.suggestions import format_short_list
@@ -134,12 +135,12 @@ def _wait_for_changes(stamps: Mapping[Path, _Stamp], junit_file: Path | None) ->
 
 def _restart() -> NoReturn:
     """Start this command anew, because a process loads the law only once."""
-    command = [sys.executable, *sys.orig_argv[1:]]
+    command = build_restart_command()
     if os.name == "nt":  # there, `exec` would return to the shell while the new process runs
         import subprocess  # noqa: PLC0415 - only Windows needs it
 
         sys.exit(subprocess.call(command))  # noqa: S603 - ourselves
-    os.execv(sys.executable, command)  # noqa: S606 - ourselves
+    os.execv(command[0], command)  # noqa: S606 - ourselves
 
 
 class _OwnFolders:

@@ -30,6 +30,11 @@ def build_worker_command(program: str) -> tuple[str, ...]:
     return (sys.executable, "-X", f"utf8={sys.flags.utf8_mode}", "-P", "-c", bootstrap, *import_path)
 
 
+def build_restart_command() -> tuple[str, ...]:
+    """Build the command that started this process."""
+    return (sys.executable, *sys.orig_argv[1:])
+
+
 def find_executable(name: str, *more_folders: str) -> str | None:
     """Find a program on the PATH, or else in these folders. Relative folders, such as an empty entry, are skipped."""
     for folder in (*os.get_exec_path(), *more_folders):

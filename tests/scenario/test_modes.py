@@ -33,6 +33,7 @@ LEDGERS = {"ledgers": "{west: {offices: [EM, GB]}, east: {offices: [JP, QX]}}"}
 DATED_FILING = FILING.replace("3 s", "2026-07-13 09:30")
 DATED = {"duration": None, "steps": f"[{DATED_FILING}]"}
 KEYS_OF_MODE = {"single run": {}, "comparison": COMPARISON, "live": {}, "several ledgers": LEDGERS, "dated": DATED}
+SAVE_FAILURES = ("--save", "failures")
 LIVE = ("--transport", "memory", "--speed", "max")
 
 BUT_FOR = {"ask": "{owner: nova, but_for: [dated_by=order]}"}
@@ -134,6 +135,9 @@ EXAMPLES = {
     ("--why", "live"): Example("remove --transport", flags=("--why", *LIVE)),
     ("--why.mixed", "comparison"): Example("--why", flags=("healthy", "--why", "--dry-run")),
     ("--why.stored", "live"): Example("--why", flags=("--why",)),
+    ("--save", "comparison"): Example("--save", flags=SAVE_FAILURES),
+    ("--save.stored", "single run"): Example("--save", flags=SAVE_FAILURES),
+    ("--save.stored", "comparison"): Example("--save", flags=SAVE_FAILURES),
     ("--where", "single run"): Example("--where a=b chooses cells", flags=("--where", "a=b")),
     ("--scheduler", "single run"): Example("--scheduler", flags=CLUSTER),
     ("--scheduler.comparison", "live"): Example("a cluster runs only", COMPARISON, (*CLUSTER, *LIVE)),
@@ -179,6 +183,9 @@ def test_run_refuses_or_warns_as_the_cell_says(feature, mode, folder, capsys):
     file = write_scenario(keys, folder)
     if feature == "--why.stored":
         assert main(["run", file, *LIVE]) in {0, 3}  # 3: this computer was late
+        file = "latest"
+    elif feature == "--save.stored":
+        assert main(["run", file, "--seeds", "1"]) == 0
         file = "latest"
     flags = example.flags or (LIVE if mode == "live" else ())
     if isinstance(cell, Ignored) and "--dry-run" not in flags:
