@@ -25,7 +25,7 @@ from ipchain.report.document.terminal import BLANK
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.request_counts import describe_request_counts
 from ipchain.report.summary import SIMULATED_NOTE, RunVerdictName, Summary, merge_disclaimers
-from ipchain.report.terminal.checks import VERDICT_TONES
+from ipchain.report.terminal.common_lines import VERDICT_TONES
 from ipchain.scenario.reading.translation import respell_override
 from ipchain.scenario.sections.comparison import DEFAULT_METRICS, Compared
 from ipchain.scenario.sections.metric_grammar import is_message_kind

@@ -30,8 +30,7 @@ from ipchain.report.comparison.terminal.view import ComparisonView
 from ipchain.report.document.blocks import Block, Content, HangingLine, StyledText
 from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
-from ipchain.report.terminal.checks import VERDICT_TONES
-from ipchain.report.terminal.common_lines import format_heading
+from ipchain.report.terminal.common_lines import VERDICT_TONES, format_heading
 from ipchain.scenario.sections.metric_words import METRICS_OVER_OFFICES
 from ipchain.sentences.translation import translate_text
 

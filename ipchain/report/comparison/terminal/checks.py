@@ -13,13 +13,12 @@ from ipchain.report.document.blocks import Block, Content, HangingLine, SpreadLi
 from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.terminal.checks import (
-    VERDICT_TONES,
     find_source,
     format_held_limit_line,
     format_location,
     format_values,
 )
-from ipchain.report.terminal.common_lines import format_label
+from ipchain.report.terminal.common_lines import VERDICT_TONES, format_label
 from ipchain.scenario.sections.steps.ids import find_generated_number
 from ipchain.sentences.clauses import answer_clause
 

@@ -22,7 +22,7 @@ from ipchain.report.document.blocks import Block, HangingLine, StyledText, Termi
 from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.words import Localizer
-from ipchain.report.terminal.checks import VERDICT_TONES
+from ipchain.report.terminal.common_lines import VERDICT_TONES
 from ipchain.sentences.amounts import format_measured_rate
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.localized import LocalizedText

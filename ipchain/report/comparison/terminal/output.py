@@ -16,8 +16,8 @@ from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
 from ipchain.report.page.verdict import translate_territorial_note
 from ipchain.report.summary import ASSUMED_LAW_NOTE
-from ipchain.report.terminal.checks import VERDICT_TONES
 from ipchain.report.terminal.common_lines import (
+    VERDICT_TONES,
     flatten_title,
     format_command,
     format_heading,
