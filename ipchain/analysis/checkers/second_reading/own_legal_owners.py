@@ -73,10 +73,14 @@ def _is_simple(sale: OwnerChange, office: OfficeId) -> bool:
 def _find_deal(sale: OwnerChange, record: RightState, office: OfficeId) -> Deal:
     """Merge a sale's requests into one deal, as this office's law sees it. An unrecorded one is never entered."""
     requests = [deal for deal in record.deals if deal.contract_key == sale.key]
-    own_entries = [deal for deal in requests if deal.is_recorded and deal.office == office]
+    own_requests = [deal for deal in requests if deal.office == office]
+    own_entries = [deal for deal in own_requests if deal.is_recorded]
+    # An undated contract existed when this office received it, which may be before the ledger's first request.
+    dating_request = (own_entries or own_requests or requests)[0]
     is_recorded = office in sale.recorded_at
     return requests[0]._replace(
         office=office if own_entries else requests[0].office,
+        contract_day=min(requests[0].contract_day, dating_request.contract_day),
         entry_day=own_entries[0].entry_day if own_entries else NEVER,
         is_recorded=is_recorded,
         known_rival_reference=max(deal.known_rival_reference for deal in requests),

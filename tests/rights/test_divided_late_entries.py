@@ -1,0 +1,72 @@
+"""Entries that come late or are backdated, and that the rules and the invariants must read alike."""
+
+import pytest
+
+from tests.support.rights.divided_stories import Story, step
+
+pytestmark = pytest.mark.slow
+
+HEAD = """\
+ipchain: 1
+title: Late entries
+offices: {{GB: {{}}, EM: {{}}, IB: {{}}, KR: {{}}, QP: {{name: Place, near: KR}}}}
+parties: [ann, bob, cy]
+calendar: 1998-02-16
+registers: {mode}
+steps:
+"""
+MARK = step("register", "GB", "kind: trade-mark, owner: ann, words: NOVA, nice_classes: [9, 25]")
+
+
+def get_state(story, office):
+    return story.registers.right("nova").find_part(office, story.today).state.value
+
+
+def test_a_second_designation_may_have_fallen_when_the_office_answers():
+    story = Story(
+        MARK,
+        step("extend", "GB", "to: [EM, IB], route: direct"),
+        "jump: 2 years",
+        step("surrender", "IB", "by: ann, part_of: [9]"),
+        step("surrender", "EM", "by: ann"),
+        step("surrender", "GB", "by: ann, part_of: [25]"),
+        "jump: 1 month",
+        step("extend", "GB", "to: [EM]"),
+        head=HEAD,
+        mode="cross-checked",
+    )
+    assert get_state(story, "EM") == "cancelled"
+
+
+def test_a_late_grant_does_not_restart_the_term_of_a_designation():
+    story = Story(
+        step("register", "IB", "kind: design, owner: ann, words: NOVA, fees: played"),
+        step("extend", "IB", "to: [KR]"),
+        "jump: 5 years",
+        step("renew", "IB"),
+        "jump: 5 years",
+        step("renew", "IB"),
+        step("grant", "KR"),
+        "jump: 5 years",
+        "jump: 1 month",
+        head=HEAD,
+    )
+    assert get_state(story, "KR") == "expired"
+
+
+def test_an_undated_sale_is_no_younger_than_the_request_at_this_office():
+    first = "from: ann, to: bob, signed: 2000-01-20"
+    second = "from: bob, to: cy, signed: 2000-02-15"
+    story = Story(
+        step("register", "QP", "kind: trade-mark, owner: ann, words: NOVA, nice_classes: [9]"),
+        step("extend", "QP", "to: [GB], route: direct"),
+        "jump: 2 years",
+        step("assign", "GB", first),
+        step("assign", "GB", second),
+        step("assign", "QP", second) + " => not-owner",
+        step("assign", "GB", "from: cy, to: bob"),
+        step("assign", "QP", "from: cy, to: bob") + ", received_on: 2000-02-11 => not-owner",
+        head=HEAD,
+        mode="cross-checked",
+    )
+    assert story.map_owners_in_law("QP") == {9: "cy"}  # Cy had nothing to sell on that day
