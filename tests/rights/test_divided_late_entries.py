@@ -2,6 +2,7 @@
 
 import pytest
 
+from ipchain.rights.family import walk_family
 from tests.support.rights.divided_stories import Story, step
 
 pytestmark = pytest.mark.slow
@@ -70,3 +71,23 @@ def test_an_undated_sale_is_no_younger_than_the_request_at_this_office():
         mode="cross-checked",
     )
     assert story.map_owners_in_law("QP") == {9: "cy"}  # Cy had nothing to sell on that day
+
+
+def test_a_royalty_has_one_account_after_its_register_joins_two_divisions():
+    royalty = "royalty: {amount: 1000 EUR, every: 1 year}"
+    story = Story(
+        step("register", "GB", "kind: trade-mark, owner: ann, words: NOVA, nice_classes: [9, 25]"),
+        step("extend", "GB", "to: [EM, KR], route: direct"),
+        "jump: 2 years",
+        step("assign", "KR", "from: ann, to: bob, part_of: [9]"),
+        step("assign", "KR", "from: ann, to: bob, part_of: [25], territory: [EM, KR]"),
+        step("license", "EM", f"from: ann, to: cy, territory: [KR], part_of: [9, 25], {royalty}"),
+        step("record", "EM"),
+        "jump: 800 days",
+        step("pay", "EM", "for: royalty, amount: 1000 EUR"),
+        head=HEAD,
+        mode="separate",
+    )
+    rights = walk_family("nova", story.registers.right)
+    accounts = {account for right in rights for account in story.registers.list_accounts(right.id, "EM", story.today)}
+    assert [account.owed for account in accounts if account.duty == "royalty"] == [(("ann", 1000),)]
