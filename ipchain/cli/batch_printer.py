@@ -6,8 +6,8 @@ from typing import Final
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import OutputOptions
-from ipchain.cli.play import CleanPass, FinishedComparison, FinishedRun, RunOutcome, RunSettings
 from ipchain.cli.printer import RunPrinter, describe_transport
+from ipchain.cli.run_outcomes import CleanPass, FinishedComparison, FinishedRun, RunOutcome, RunSettings
 from ipchain.report.document.blocks import Block, Paragraph
 from ipchain.report.document.terminal import BLANK, PIPE_WIDTH, TerminalRenderer
 from ipchain.report.github import list_annotations

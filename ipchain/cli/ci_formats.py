@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from ipchain.cli.play import FinishedComparison, FinishedRun
+from ipchain.cli.run_outcomes import FinishedComparison, FinishedRun
 from ipchain.report.alerts import Alert, find_run_alerts
 from ipchain.report.document.blocks import Paragraph, Strong
 from ipchain.report.document.markdown import render_code_block, render_markdown

@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
-from ipchain.cli.play import FinishedComparison, FinishedRun, RunOutcome
+from ipchain.cli.run_outcomes import FinishedComparison, FinishedRun, RunOutcome
 from ipchain.errors import ComputerError, UsageError
 from ipchain.foundation.user_files import Output, check_outputs, may_write, recognise, write_files
 from ipchain.report.github import append_job_summary, is_github_actions

@@ -15,8 +15,8 @@ from pathlib import Path
 from typing import Final
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.play import FinishedComparison, KeepTrace, RunSettings, locate_scenario_file
 from ipchain.cli.printer import RunPrinter, print_kept_edits
+from ipchain.cli.run_outcomes import FinishedComparison, KeepTrace, RunSettings, locate_scenario_file
 from ipchain.cli.tool_inputs import ADVICE_FOLDERS
 from ipchain.foundation.names import Micros
 from ipchain.report.comparison import progress

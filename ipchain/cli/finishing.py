@@ -1,7 +1,7 @@
 """Summarise a run of `ipchain run` that has ended, and save its folder."""
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.play import FinishedRun, RunSettings, find_run_exit_code, is_ci, locate_scenario_file
+from ipchain.cli.run_outcomes import FinishedRun, RunSettings, find_run_exit_code, is_ci, locate_scenario_file
 from ipchain.report.answers.causes import find_all_causes
 from ipchain.report.folder import prepare_runs_folder
 from ipchain.report.provenance import Invocation, Stopwatch, format_command_for_summary

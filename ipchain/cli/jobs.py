@@ -4,7 +4,8 @@ from collections.abc import Iterator
 from functools import partial
 
 from ipchain.cli.deadline import Deadline
-from ipchain.cli.play import RunOutcome, RunSettings, ShouldStop, run_and_save
+from ipchain.cli.play import run_and_save
+from ipchain.cli.run_outcomes import RunOutcome, RunSettings, ShouldStop
 from ipchain.foundation.names import Micros
 from ipchain.report.folder_names import format_folder_name
 from ipchain.simulator.plan import Plan, PlannedRun

@@ -12,7 +12,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.cli.messages import print_message
 from ipchain.cli.next_steps import format_next_steps, list_next_steps
 from ipchain.cli.options import OutputOptions
-from ipchain.cli.play import CleanPass, FinishedComparison, RunBatch, RunOutcome, RunSettings, is_ci
+from ipchain.cli.run_outcomes import CleanPass, FinishedComparison, RunBatch, RunOutcome, RunSettings, is_ci
 from ipchain.foundation.names import SECOND, Micros
 from ipchain.report import progress
 from ipchain.report.document.blocks import Paragraph

@@ -10,7 +10,7 @@ import msgspec
 from msgspec.structs import replace
 
 from ipchain.cli.diagnostics import print_warnings
-from ipchain.cli.play import RunBatch, RunSettings
+from ipchain.cli.run_outcomes import RunBatch, RunSettings
 from ipchain.cli.tool_inputs import ADVICE_FOLDERS
 from ipchain.report.answers.model import OutcomeDifference
 from ipchain.report.comparison.conclusion import StoredConclusion

@@ -18,10 +18,11 @@ from ipchain.cli.exit_codes import Exit, apply_exit_zero, pick_most_severe
 from ipchain.cli.json_output import print_json
 from ipchain.cli.messages import print_message
 from ipchain.cli.options import OutputOptions, check_jobs, check_seed
-from ipchain.cli.play import FinishedComparison, FinishedRun, RunBatch, RunOutcome, RunSettings, run_sequentially
+from ipchain.cli.play import run_sequentially
 from ipchain.cli.printer import RunPrinter, print_kept_edits
 from ipchain.cli.run_modes import check_flags, check_live_runs
 from ipchain.cli.run_options import FileFlags, RunFlags, SelectionFlags
+from ipchain.cli.run_outcomes import FinishedComparison, FinishedRun, RunBatch, RunOutcome, RunSettings
 from ipchain.cli.skipped_scenarios import print_skipped_scenarios
 from ipchain.cli.tool_inputs import ARCHIVES, Reproduction
 from ipchain.errors import UsageError

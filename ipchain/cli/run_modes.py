@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from ipchain.cli.play import RunBatch
 from ipchain.cli.run_options import FileFlags, RunFlags
+from ipchain.cli.run_outcomes import RunBatch
 from ipchain.problems import Problem, in_order
 from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.modes.table import Mode, Use, build_flag_use, find_problems

@@ -11,7 +11,7 @@ from ipchain.cli.options import AllowLarge, RunsFolder, flag
 from ipchain.foundation.choices import Signatures, Transport
 
 if TYPE_CHECKING:
-    from ipchain.cli.play import FinishedComparison, RunOutcome
+    from ipchain.cli.run_outcomes import FinishedComparison, RunOutcome
 
 SCENARIO: Final = Group("Scenario", sort_key=0)
 OUTPUT: Final = Group("Output", sort_key=1)

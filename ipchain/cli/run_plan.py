@@ -7,8 +7,8 @@ import msgspec
 from ipchain.analysis.metrics.warm_up import choose_warm_up
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
-from ipchain.cli.play import RunBatch, RunSettings
 from ipchain.cli.printer import describe_transport
+from ipchain.cli.run_outcomes import RunBatch, RunSettings
 from ipchain.foundation.names import Micros
 from ipchain.report.scenario_warnings import collect_warnings
 from ipchain.scenario.checking.estimate import (

@@ -6,7 +6,6 @@ network drives and with editors that save by replacing the file.
 
 import gc
 import os
-import shutil
 import sys
 import time
 from collections.abc import Iterable, Mapping, Sequence
@@ -20,16 +19,16 @@ from ipchain.cli.ci_reports import CiReports
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.messages import print_message
 from ipchain.cli.options import OutputOptions
-from ipchain.cli.play import FinishedRun
 from ipchain.cli.run import open_report, run_scenarios
 from ipchain.cli.run_options import FileFlags, RunFlags, SelectionFlags
+from ipchain.cli.run_outcomes import FinishedRun
 from ipchain.errors import UsageError
 from ipchain.foundation.child_processes import build_restart_command
 from ipchain.foundation.folder_search import find_files, is_archive, is_skipped_folder, is_stored_run
 from ipchain.foundation.plugins.modules import unload_plugin_modules
 from ipchain.foundation.suggestions import format_short_list
 from ipchain.foundation.user_files import PROVENANCE, hash_file, observe_inputs, protect_inputs, read_checksums
-from ipchain.report.folder import LATEST
+from ipchain.report.folder import remove_unedited_folders
 from ipchain.report.run_lookup import resolve_run_name
 from ipchain.rights.register_files.records import is_data_file
 from ipchain.scenario.files import find_shipped_folder
@@ -147,7 +146,7 @@ class _OwnFolders:
     """The folders that this watch has created. Removing them lets the next run take the same name."""
 
     def __init__(self, runs: Path) -> None:
-        self._latest_link = runs / LATEST
+        self._runs = runs
         self._checksums: dict[Path, dict[str, str]] = {}
 
     def add_new(self, reports: CiReports) -> None:
@@ -163,20 +162,5 @@ class _OwnFolders:
 
     def remove_unedited(self) -> None:
         """Remove the folders that are as they were written. The others are the user's from now on."""
-        for folder, checksums in self._checksums.items():
-            with suppress(OSError):
-                if _has_only(folder, checksums):
-                    shutil.rmtree(folder)
+        remove_unedited_folders(self._runs, self._checksums)
         self._checksums.clear()
-        if self._latest_link.is_symlink() and not self._latest_link.exists():
-            self._latest_link.unlink()
-
-
-def _has_only(folder: Path, checksums: Mapping[str, str]) -> bool:
-    """Return whether the folder holds exactly these files, and no link or other folder."""
-    files = {folder / name: checksum for name, checksum in checksums.items()}
-    subfolders = {folder / parent for name in checksums for parent in Path(name).parents}
-    paths = {folder, *folder.rglob("*")}
-    if paths != {*files, *subfolders} or any(path.is_symlink() for path in paths):
-        return False
-    return all(hash_file(path) == checksum for path, checksum in files.items())

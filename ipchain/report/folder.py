@@ -120,6 +120,27 @@ def replace_folder(folder: Path, contents: FolderContents) -> WriteOutcome:
         return outcome
 
 
+def remove_unedited_folders(runs: Path, checksums_by_folder: Mapping[Path, Mapping[str, str]]) -> None:
+    """Remove the folders whose files have these checksums, and `latest` if it then points nowhere."""
+    for folder, checksums in checksums_by_folder.items():
+        with suppress(OSError):
+            if _has_only(folder, checksums):
+                shutil.rmtree(folder)
+    link = runs / LATEST
+    if link.is_symlink() and not link.exists():
+        link.unlink()
+
+
+def _has_only(folder: Path, checksums: Mapping[str, str]) -> bool:
+    """Return whether the folder holds exactly these files, and no link or other folder."""
+    files = {folder / name: checksum for name, checksum in checksums.items()}
+    subfolders = {folder / parent for name in checksums for parent in Path(name).parents}
+    paths = {folder, *folder.rglob("*")}
+    if paths != {*files, *subfolders} or any(path.is_symlink() for path in paths):
+        return False
+    return all(hash_file(path) == checksum for path, checksum in files.items())
+
+
 def update_latest_link(runs: Path, name: str) -> None:
     """Point `latest` at this run: with a symbolic link, or with a line in `latest.txt` where links are not allowed."""
     with translate_os_errors(runs, OTHER_RUNS_FOLDER):

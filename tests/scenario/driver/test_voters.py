@@ -72,7 +72,7 @@ def test_an_entry_meets_no_more_motions_in_a_longer_run():
         VotingRecord, "get_poll", lambda record, name: held.append(len(record.polls)) or poll(record, name)
     ):
         played("quota: 2/3", "{}", 40)
-    assert 5 < max(held) < 15
+    assert 0 < max(held) < 5
 
 
 def late_no(motion):

@@ -2,7 +2,7 @@
 
 from msgspec.structs import replace
 
-from ipchain.rights import across_divisions, contract_matching, dealing, own_register, resolved_scope
+from ipchain.rights import across_divisions, contract_matching, dealing, own_register, resolved_scope, royalties
 from ipchain.rights.actions import License, Record
 from ipchain.rights.ruling import Refused
 from tests.support.mutants.mutant import Mutant, around, everywhere, put
@@ -27,6 +27,12 @@ def _drop_last(is_meant):
 
 def _copy_royalty(actions):
     return [replace(action, royalty=actions[0].royalty) if type(action) is License else action for action in actions]
+
+
+def _charge_in_each_division(patches):
+    """The rules guard against this twice: one slice has the royalty, and one division keeps its account."""
+    _change_slices(_copy_royalty)(patches)
+    put(royalties, "_is_kept_by_earlier_division", lambda *_: False)(patches)
 
 
 def _drop_classes(actions):
@@ -55,7 +61,7 @@ def _build_mutant(name, mistake, plant, invariant="register-rules"):
 MISSED_DIVISION = _build_mutant("SC1", "a dealing misses a division", _drop_last(lambda act: type(act) is not Record))
 MISSED_RECORDAL = _build_mutant("SC2", "a recordal misses a division", _drop_last(lambda act: type(act) is Record))
 ROYALTY_PER_DIVISION = _build_mutant(
-    "SC3", "each division charges the royalty", _change_slices(_copy_royalty), "contract-once"
+    "SC3", "each division charges the royalty", _charge_in_each_division, "contract-once"
 )
 LATE_RECORDAL_PASSES_TITLE = _build_mutant(
     "SC4",
