@@ -91,3 +91,17 @@ def test_a_royalty_has_one_account_after_its_register_joins_two_divisions():
     rights = walk_family("nova", story.registers.right)
     accounts = {account for right in rights for account in story.registers.list_accounts(right.id, "EM", story.today)}
     assert [account.owed for account in accounts if account.duty == "royalty"] == [(("ann", 1000),)]
+
+
+def test_an_expired_part_is_left_with_only_a_class_that_was_declared_invalid_afterwards():
+    story = Story(
+        "jump: 8 years",
+        step("renew", "JP"),
+        step("challenge", "GB", "by: cy, ground: invalidity, part_of: [9], absolute: yes"),
+        "jump: 1 year",
+        step("decide", "GB", "upheld: yes"),
+        step("assign", "JP", "from: ann, to: bob, part_of: [25]"),
+    )
+    right = story.registers.right("nova")
+    assert right.nice_classes == (9,)
+    assert right.find_ending(right.find_part("GB", story.today))[1] == right.filed_on
