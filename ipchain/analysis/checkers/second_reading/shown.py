@@ -242,10 +242,12 @@ def find_last_day(record: RightState, office: OfficeId, day: int) -> str | None:
     if ended_on is None:
         return None
     # A decision on a part that has ended strikes no class, but still takes its protection.
-    remaining_classes = record.find_remaining_classes(office)
-    has_lost_all_classes = record.nice_classes and all(
-        _find_loss_day(record, office, nice_class) for nice_class in remaining_classes
+    late_losses = (
+        challenge.lost_classes
+        for challenge in record.challenges
+        if challenge.office == office and challenge.ground != "title" and challenge.decision_day >= ended_on
     )
+    has_lost_all_classes = record.nice_classes and not record.find_remaining_classes(office).difference(*late_losses)
     if has_lost_all_classes and dates.registration_day < ended_on:
         # A division can leave a part with only classes that it had already lost. It then ended with the last of them.
         loss_days = [_find_loss_day(record, office, nice_class) for nice_class in record.nice_classes]
