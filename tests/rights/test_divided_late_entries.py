@@ -105,3 +105,34 @@ def test_an_expired_part_is_left_with_only_a_class_that_was_declared_invalid_aft
     right = story.registers.right("nova")
     assert right.nice_classes == (9,)
     assert right.find_ending(right.find_part("GB", story.today))[1] == right.filed_on
+
+
+@pytest.mark.parametrize("mode", ["one-title", "separate"])
+def test_pledges_keep_their_rank_when_the_pledgor_is_corrected(mode):
+    story = Story(
+        step("register", "CN", "kind: trade-mark, owner: ann, words: NOVA, nice_classes: [9, 25]"),
+        "jump: 2 years",
+        step("pledge", "CN", "from: ann, to: bob"),
+        "received_on: 2000-02-15, " + step("pledge", "CN", "from: ann, to: cy, consent: [bob]"),
+        step("correct", "CN", "owner: bob"),
+        head=HEAD.replace("GB:", "CN:").replace("steps:", "dated_by: receipt\nsteps:"),
+        mode=mode,
+    )
+    interests = story.registers.build_view("nova", story.today).interests
+    assert [(interest.holder, rank) for interest, rank in interests] == [("bob", 1), ("cy", 2)]
+
+
+def test_wipo_follows_no_award_once_its_designations_have_ended():
+    story = Story(
+        MARK,
+        step("extend", "GB", "to: [EM]"),
+        "jump: 2 years",
+        step("assign", "GB", "from: ann, to: bob"),
+        step("challenge", "GB", "by: cy, ground: title"),
+        step("decide", "GB", "upheld: yes"),
+        step("surrender", "EM", "by: ann"),
+        step("record", "IB"),
+        head=HEAD,
+        mode="separate",
+    )
+    assert story.registers.right("nova").get_title_at("IB").list_owners() == (("bob", 1, 1),)

@@ -52,14 +52,18 @@ class DealingQueries:
         split = next((index for index, act in enumerate(inherited, 1) if act.divided_right == name), 0)
         return inherited[:split]
 
-    def list_related_pledges(self, right: Right) -> list[RecordedAct]:
-        """List the requests in other divisions about this one's pledges. Their days and notices rank here too."""
+    def list_related_pledges(self, right: Right, ranked_acts: Sequence[RecordedAct]) -> list[RecordedAct]:
+        """List the requests about a right's pledges that are in other divisions, or that a correction has set aside.
+
+        Their days and notices rank the pledges too. `ranked_acts` are those of `list_dealings_to_rank`.
+        """
         if not right.items.interests or not self._store.law.has(clauses.RESOLVED_SCOPE):
             return []
         pledges = (act for act in self.list_lineage_dealings(right.id) if isinstance(act.action, Pledge))
         contracts = {act.contract_key for act in pledges}
-        acts = self.list_family_dealings(right.id)
-        return [act for act in acts if act.contract_key in contracts and act.action.right != right.id]
+        ranked_entries = {act.entry for act in ranked_acts}
+        acts = (act for act in self.list_family_dealings(right.id) if act.contract_key in contracts)
+        return [act for act in acts if act.action.right != right.id or act.entry not in ranked_entries]
 
     def correct_dealings(self, name: RightId) -> CorrectedDealings:
         """Return the right's dealings as they stand after the corrections of its owners."""

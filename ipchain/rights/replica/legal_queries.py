@@ -225,7 +225,7 @@ class LegalQueries:
             view = dataclasses.replace(view, owner_corrections=tuple(dealings.corrections), contested_grants=grants)
         acts = self._dealings.list_dealings_to_rank(stored_right, dealings)
         list_acts = partial(self._dealings.apply_shared_recordals, acts, stored_right)
-        interest_acts = [*self._dealings.list_related_pledges(stored_right), *acts]
+        interest_acts = [*self._dealings.list_related_pledges(stored_right, acts), *acts]
         list_interest_acts = partial(self._dealings.apply_shared_recordals, interest_acts, stored_right)
         all_profiles = {**self._store.law.neighbours.profiles, **profiles}
         view = add_ranks_to_view(view, stored_right, list_acts, all_profiles, day, list_interest_acts)
