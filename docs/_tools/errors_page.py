@@ -51,7 +51,7 @@ _EXIT_CODES_OF_RUNS: Final = (
     ("A checker gives up, as `register-rules` does at a change of law", "0, that invariant not tested"),
 )
 _RUNS_NOTE: Final = """
-The [verdict line](results.md#verdicts) counts what was not tested.
+The [verdict line](verdicts.md#the-verdict-line) counts what was not tested.
 Beyond the fault model, a ledger's built-in invariants are optional, so one unrelated expectation lets a fork exit 0.
 To require an invariant in every case, name it, as in `expect: [agreement, liveness]`.
 An optional bound on liveness leaves the built-in check in place.

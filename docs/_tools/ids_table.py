@@ -1,15 +1,11 @@
-"""Generate the table of names and ids in docs/reference/results.md, which is otherwise written by hand."""
+"""Generate the table of names and ids in docs/reference/files.md."""
 
-import re
-from pathlib import Path
 from typing import Final
 
 from docs._tools.markdown_text import format_table
 from ipchain.consensus.labels import MESSAGE_LABELS
 from ipchain.foundation.vocabulary import TERMS, to_name
 
-_RESULTS_PAGE: Final = Path(__file__).resolve().parents[1] / "reference" / "results.md"
-_GENERATED_PART: Final = re.compile(r"(?<=<!-- generated -->\n).*(?=<!-- end -->)", re.DOTALL)
 _PLACE_BY_SCOPE: Final = {
     "metric": "metric",
     "invariant": "invariant",
@@ -30,12 +26,8 @@ _PLACE_BY_SCOPE: Final = {
 """Where a word is written, for the scopes that are not themselves a key."""
 
 
-def format_results_page() -> str:
-    """Return the page with a current table."""
-    return _GENERATED_PART.sub(f"\n{_format_ids_table()}\n\n", _RESULTS_PAGE.read_text(encoding="utf-8"))
-
-
-def _format_ids_table() -> str:
+def format_ids_table() -> str:
+    """Format one row for each word or message whose name differs from its id."""
     places_by_word: dict[tuple[str, str], list[str]] = {}
     for term in TERMS:
         if term.name != term.id:

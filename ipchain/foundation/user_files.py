@@ -1,4 +1,4 @@
-"""The one writer of the files that a user names. The manual gives its rules under "Existing files" (results.md).
+"""The one writer of the files that a user names. The manual gives its rules under "Existing files" (files.md).
 
 A command describes each file as an `Output`, calls `check_outputs` before its work, and `write_files` after it.
 

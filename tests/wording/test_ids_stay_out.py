@@ -12,7 +12,7 @@ from tests.support.wording.ids import find_ids
 PAGES = sorted(str(path.relative_to(ROOT)) for path in (ROOT / "README.md", *(ROOT / "docs").rglob("*.md")))
 
 PASSAGES_WITH_IDS = {
-    "docs/reference/results.md": (
+    "docs/reference/files.md": (
         r"(?s)<!-- generated -->.*?<!-- end -->",  # the table of ids
         r"`messages_per_final\.mean`",  # a column of the table `runs`
     ),
