@@ -2,7 +2,7 @@
 
 Requests within a run are dependent, so each run contributes one number. Floats are converted to exact fractions and all
 sums are exact, so results depend neither on the order of the runs nor on the platform. Only a square root gives a
-float, rounded once. Percentiles use the nearest rank, as in `metric`. See docs/reference/options.md.
+float, rounded once. Percentiles use the nearest rank, as in `metric`. See docs/reference/statistics.md.
 """
 
 from collections.abc import Sequence

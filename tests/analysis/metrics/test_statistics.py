@@ -1,4 +1,4 @@
-"""One number per run in, estimates out: against numpy, exact in any order. Definitions: docs/reference/options.md."""
+"""One number per run in, estimates out: against numpy, exact in any order. See docs/reference/statistics.md."""
 
 from fractions import Fraction
 
