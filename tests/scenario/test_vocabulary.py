@@ -182,7 +182,7 @@ faults:
   - {id: noise, at: 1 s, until: 2 s, garble: {share: 5 %}}
   - {at: 1 s, for: 1 s, insist: {office: EM, every: 100 ms}}
   - {at: 1 s, for: 1 s, skew: {office: EM, by: +3 s}}
-  - {at: 1 s, byzantine: {office: QX, behaviour: silent}}
+  - {at: 1 s, byzantine: {office: QX, behaviour: [silent, censor], victim: EM}}
   - {at: 5 s, for: 1 s, crash: {office: EM, when: after-persist}}
 expect:
   - outcome: {step: filing, is: final}
