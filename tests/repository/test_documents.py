@@ -5,7 +5,6 @@ import pkgutil
 import re
 import shlex
 import subprocess
-import sys
 from contextlib import redirect_stdout
 from functools import cache
 from pathlib import Path
@@ -13,8 +12,6 @@ from pathlib import Path
 import pytest
 
 from docs._tools.site_sources import list_children
-from ipchain.scenario.loader import parse
-from ipchain.simulator.runner import run
 from tests.maintenance.picture import PICTURE, TERMINAL_PICTURE, digest_output, excerpt, in_document, run_demo, words_of
 from tests.support.paths import ROOT
 from tests.support.repository.documents import anchors, broken_links, commands, links, missing_code, missing_pages
@@ -257,38 +254,6 @@ def test_the_demo_fits_43_lines_of_100_columns_also_when_it_is_repeated(tmp_path
         assert max(map(len, lines)) <= 100
     assert lines[-2].endswith("ipchain run tour --signatures ed25519 --transport memory")
     assert lines[-1].endswith("ipchain run crash-recovery --where offices=4 --seeds 1-9")
-
-
-def list_readme_blocks(language):
-    return re.findall(rf"```{language}\n(.*?)```", read(ROOT / "README.md"), re.DOTALL)
-
-
-@pytest.mark.parametrize("text", list_readme_blocks("yaml")[:-1], ids=["sale", "suspension"])
-def test_the_scenarios_of_the_readme_hold_without_advice(text):
-    scenario, problems = parse(text, "sale.ipchain.yaml")
-
-    assert list(problems) == []
-    assert run(scenario, strict=True, measured=False).ok
-
-
-@pytest.mark.parametrize(("rule", "status"), [("majority", "adopted"), ("unanimity", "rejected")])
-def test_the_constitutions_of_the_readme_decide_differently(rule, status):
-    text = list_readme_blocks("yaml")[-1]
-    single_run = text[: text.index("sweep:")].replace("rule: majority", f"rule: {rule}")
-    scenario, problems = parse(f"{single_run}expect: [{{decision: {{proposal: end-veto, is: {status}}}}}]", "veto.yaml")
-
-    assert [*parse(text, "veto.yaml")[1], *problems] == []
-    assert run(scenario, strict=True, measured=False).ok
-
-
-@pytest.mark.slow
-def test_the_program_of_the_readme_compares_three_protocols(tmp_path):
-    (tmp_path / "sale.ipchain.yaml").write_text(list_readme_blocks("yaml")[0], encoding="utf-8")
-    (program,) = list_readme_blocks("python")
-
-    process = subprocess.run([sys.executable, "-c", program], cwd=tmp_path, capture_output=True, text=True, check=True)
-
-    assert re.findall(r"^(\w+) holds [\d.]+ s$", process.stdout, re.MULTILINE) == ["raft", "pbft", "hotstuff"]
 
 
 # ---- the project alone --------------------------------------------------------------------------

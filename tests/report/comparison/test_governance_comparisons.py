@@ -20,8 +20,8 @@ from ipchain.simulator.comparisons.workers import WorkerPool
 from tests.support.cli import commands
 from tests.support.wording.sentences import wording
 
-README = (Path(ipchain.__file__).parent.parent / "README.md").read_text(encoding="utf-8")
-VETO = re.search(r"ipchain: 1\ntitle: Under which rule.*?(?=```)", README, re.DOTALL)[0]
+GUIDE = (Path(ipchain.__file__).parent.parent / "docs/guides/governance.md").read_text(encoding="utf-8")
+VETO = re.search(r"ipchain: 1\ntitle: Under which rule.*?(?=```)", GUIDE, re.DOTALL)[0]
 ENGLISH = Localizer("en")
 HEAD = "ipchain: 1\ntitle: Power\noffices: 4\n"
 QUICK = f"{HEAD}duration: 8 s\nconsensus: {{protocol: hub, first_leader: QM}}\n"
@@ -60,7 +60,7 @@ UPGRADE = adopt("decision: upgrade, version: 2")
 
 
 @pytest.mark.broad
-def test_the_veto_example_of_the_readme(tmp_path):
+def test_the_veto_example_of_the_guide(tmp_path):
     output = run(tmp_path, VETO)
 
     assert "3 options \N{MULTIPLICATION SIGN} 2 seeds" in output
