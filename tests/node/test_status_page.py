@@ -160,7 +160,7 @@ def test_one_reason_cannot_flood_the_log_and_what_was_left_out_is_counted(monkey
 
 
 def test_the_document_has_every_reason_of_the_log():
-    document = (ROOT / "docs" / "operate" / "setup.md").read_text(encoding="utf-8")
+    document = (ROOT / "docs" / "operate" / "monitoring.md").read_text(encoding="utf-8")
 
     rows = [f"| `{reason}` | {level} | " for reason, (level, _) in REASONS.items()]
     assert [row for row in rows if row not in document] == []
