@@ -10,6 +10,8 @@ from pathlib import Path
 
 import pytest
 
+from ipchain.tools.gateway.paths import API
+from ipchain.tools.gateway.routes import ROUTES
 from ipchain.tools.gateway.tokens import load_or_create_token
 from tests.support.cli.commands import environment, ipchain
 from tests.support.paths import ROOT
@@ -38,6 +40,18 @@ def test_the_guide_runs_as_printed(tmp_path):
     assert "AURORA" in document
     assert checked.startswith("genuine")
     assert stopped.count("gateway-") == 3
+
+
+def test_the_reference_has_every_route_and_error():
+    page = (ROOT / "docs" / "reference" / "http-api.md").read_text(encoding="utf-8")
+    source = "".join(file.read_text(encoding="utf-8") for file in (ROOT / "ipchain/tools/gateway").glob("*.py"))
+    errors = set(re.findall(r'Refusal\(\s*(\d+), "([\w-]+)"', source))
+
+    for route in ROUTES:
+        method = "POST" if route.request_media_type else "GET"
+        assert f"| `{method} {route.path.removeprefix(API).partition('{')[0]}" in page
+    assert ("409", "key-reused") in errors
+    assert [(status, code) for status, code in errors if not re.search(rf"\| {status} \| [^|]*`{code}`", page)] == []
 
 
 @pytest.mark.slow
