@@ -1,4 +1,4 @@
-"""Runs the commands of `docs/operate/setup.md` and `docs/operate/backup-and-recovery.md`, and starts their units.
+"""Runs the commands of `docs/operate/setup.md`, `backup-and-recovery.md` and `keys.md`, and starts their units.
 
 Only names of places are replaced: the broker is on this computer, and its port is one that is free.
 """
@@ -231,3 +231,29 @@ def test_the_guide_restores_a_network_that_has_lost_every_store(protocol, tmp_pa
         finally:
             network.kill_offices()
             network.type("network down")
+
+
+def test_the_guide_changes_a_key_in_the_consortium_file(tmp_path, monkeypatch):
+    """`key_sequences` does the same between a stop and a start of real offices."""
+    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
+    keygen, make = TYPED[3:5]
+    page = (ROOT / "docs" / "operate" / "keys.md").read_text(encoding="utf-8")
+    _, add_earlier_change, rotate, renew = re.findall(r"^\$ ipchain (.*)$", page, re.MULTILINE)
+    network = GuideNetwork(tmp_path, port=0)
+    for office in OFFICES:
+        (tmp_path / office).mkdir(mode=0o700)
+        (tmp_path / office / "passphrase").touch(mode=0o600)
+        (tmp_path / office / "passphrase").write_text(f"passphrase of {office}\n", encoding="utf-8")
+        network.type(keygen, office)
+        shutil.copy(tmp_path / office / "keys" / f"{office}-public-keys.yaml", tmp_path)
+    network.type(make)
+    network.distribute_consortium_file()
+    network.type(f"{rotate.replace('consensus', 'event')} --out EM-event-after-900.yaml", "EM")
+
+    network.type(add_earlier_change, "EM")
+    network.type(rotate, "EM")
+    summary = network.type(renew, "EM").out
+
+    assert "event key of EM: another one after block 900" in summary
+    assert "consensus key of EM: another one after block 1200" in summary
