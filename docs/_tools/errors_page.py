@@ -31,7 +31,9 @@ _EXIT_CODES_NOTE: Final = """
 [Commands](commands.md) says what the codes mean for each command.
 A real node also exits with 74 if its disk fails.
 
-A run fails if its protocol breaks a promise. Unless an expectation decides otherwise, it exits as follows:
+A run fails if its protocol breaks a promise, and only [required checks](verdicts.md#the-verdict-of-a-run) decide that.
+Raft promises nothing against a Byzantine office, for example, so a fork under it can fail `agreement` and exit 0.
+Unless an expectation decides otherwise, a run exits as follows:
 """
 _EXIT_CODES_OF_RUNS: Final = (
     ("A fork or another violation, within the protocol's [fault model](../concepts/consensus.md)", "1"),
@@ -41,20 +43,24 @@ _EXIT_CODES_OF_RUNS: Final = (
     ),
     (
         "The offices and links without a fault can commit, but stand still",
-        "1; 3 if the run ends within the [bound](../concepts/guarantees.md#liveness), after 30 s of standstill",
+        "1; 3 if the run ends within the [deadline](../concepts/guarantees.md#liveness), after 30 s of standstill",
     ),
     ("An honest office halts", "1"),
-    ("A query or an owed answer gets no result", "1; 3 if the run ends within the bound"),
+    ("A query or an owed answer gets no result", "1; 3 if the run ends within the deadline"),
     ("Requests execute out of order, or a formal refusal has no cause", "1"),
     ("A backlog in blocks that are full, by entries or by bytes", "0"),
-    ("No quorum; a lasting dead link at the leader; heavy loss; overload beside a fault", "0, liveness not tested"),
+    ("No quorum; a lasting dead link at the leader; heavy loss", "0, liveness not tested"),
+    (
+        "A standstill under [overload](invariants.md#excuses), beside a fault",
+        "0, liveness not tested; 3 if the fault removes a validator",
+    ),
     ("A checker gives up, as `register-rules` does at a change of law", "0, that invariant not tested"),
 )
 _RUNS_NOTE: Final = """
 The [verdict line](verdicts.md#the-verdict-line) counts what was not tested.
 Beyond the fault model, a ledger's built-in invariants are optional, so one unrelated expectation lets a fork exit 0.
 To require an invariant in every case, name it, as in `expect: [agreement, liveness]`.
-An optional bound on liveness leaves the built-in check in place.
+An optional deadline on liveness leaves the built-in check in place.
 A fork also exits 0 if `violates: agreement` expects it, or under `built_in: off` if no expectation forbids it.
 """
 _REASONS_INTRODUCTION: Final = """

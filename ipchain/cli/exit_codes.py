@@ -9,10 +9,10 @@ class Exit(IntEnum):
     """The exit codes. Scripts may rely on them: they never change meaning."""
 
     SUCCESS = 0
-    """The run holds, or the command did what it was asked. With a Byzantine office, a fork under Raft can exit 0."""
+    """The run holds, or the command did what it was asked. An optional check may have failed, even by a fork."""
 
     FAILURE = 1
-    """At least one required expectation or built-in invariant does not hold."""
+    """A required check failed: an expectation or a built-in invariant."""
 
     USAGE_ERROR = 2
     """Wrong usage or a wrong scenario; nothing was run."""

@@ -1,23 +1,93 @@
-"""The page of guarantees names invariants that runs check by default."""
+"""The pages on guarantees and invariants name real invariants, and their examples show what the text says."""
 
 import re
 
+import pytest
+
+from ipchain.cli.app import main
 from ipchain.foundation.vocabulary import to_name
-from ipchain.scenario.sections.guarantee_words import BUILT_IN_GUARANTEES
+from ipchain.scenario.loader import parse
+from ipchain.scenario.sections.guarantee_words import BUILT_IN_GUARANTEES, GUARANTEES, LINK_GUARANTEES
+from ipchain.simulator.runner import run
 from tests.support.paths import ROOT
 
 PAGE = "docs/concepts/guarantees.md"
+INVARIANT_OF_A_RULE = r"\(`([a-z-]+)`\)"
 
 
-def test_every_guarantee_has_assumptions_and_a_default_invariant():
-    lines = (ROOT / PAGE).read_text(encoding="utf-8").splitlines()
-    _header, _rule, *rows = (line.split(" | ") for line in lines if " | " in line)
-    invariants = {invariant.strip("`") for _, _, invariant in rows}
+def read_page(path):
+    return (ROOT / path).read_text(encoding="utf-8")
 
-    assert all(assumptions for _, assumptions, _ in rows)
+
+def list_blocks(path, language):
+    return re.findall(rf"```{language}\n(.*?)```", read_page(path), re.DOTALL)
+
+
+def list_names(invariants):
+    return [to_name("invariant", invariant) for invariant in invariants]
+
+
+OPENING_LINES, *EXAMPLES = list_blocks(PAGE, "yaml")
+
+
+@pytest.fixture
+def print_run(tmp_path, monkeypatch, capsys):
+    def run_scenario(text):
+        monkeypatch.chdir(tmp_path)
+        monkeypatch.setenv("COLUMNS", "80")
+        (tmp_path / "example.ipchain.yaml").write_text(text, encoding="utf-8")
+        assert main(["run", "example.ipchain.yaml"]) == 0
+        return capsys.readouterr().out
+
+    return run_scenario
+
+
+def test_every_guarantee_has_a_default_invariant_and_an_example_that_expects_it():
+    invariants = set(re.findall(INVARIANT_OF_A_RULE, read_page(PAGE)))
+    expected_invariants = set(re.findall(r"(?m)^  - ([a-z-]+)$", "".join(EXAMPLES)))
+
     assert {"agreement", "office-order", "liveness"} <= invariants
-    assert invariants <= {to_name("invariant", name) for name in BUILT_IN_GUARANTEES}
+    assert invariants <= set(list_names(BUILT_IN_GUARANTEES))
+    assert invariants == expected_invariants
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("example", EXAMPLES, ids=lambda example: re.search(r"expect:\n  - (.*)", example)[1])
+def test_the_example_holds_without_warnings(example):
+    scenario, problems = parse(OPENING_LINES + example, "example.ipchain.yaml")
+
+    assert list(problems) == []
+    assert run(scenario, strict=True, measured=False).ok
+
+
+def test_the_reference_lists_every_invariant_and_details_no_other():
+    generated_part, written_part = read_page("docs/reference/invariants.md").split("<!-- end -->")
+    listed = re.findall(r"(?m)^\| `([a-z-]+)`", generated_part)
+    detailed = re.findall(r"(?m)^`([a-z-]+)` \|", written_part.partition("\n## Liveness")[0])
+
+    assert sorted(listed) == sorted(list_names((*GUARANTEES, *LINK_GUARANTEES)))
+    assert "agreement" in detailed
+    assert set(detailed) <= set(listed)
+
+
+@pytest.mark.slow
+def test_the_example_of_liveness_prints_the_timeline_of_the_reference(print_run):
+    (timeline,) = list_blocks("docs/reference/terminal.md", "text")
+
+    output = print_run(OPENING_LINES + EXAMPLES[-1])
+
+    assert " ".join(timeline.split()) in " ".join(output.split())
+
+
+@pytest.mark.slow
+def test_the_example_of_requests_prints_its_account(print_run):
+    (example,) = list_blocks("docs/concepts/requests.md", "yaml")
+    _formula, account = list_blocks("docs/concepts/requests.md", "text")
+
+    output = print_run(example)
+
+    assert [line for line in account.splitlines() if f"\n  {line} " not in output] == []
 
 
 def test_the_readme_links_the_page():
-    assert PAGE in re.findall(r"\]\(([^)#]+)", (ROOT / "README.md").read_text(encoding="utf-8"))
+    assert PAGE in re.findall(r"\]\(([^)#]+)", read_page("README.md"))
