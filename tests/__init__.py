@@ -1,1 +1,1 @@
-"""The tests, in folders that mirror the packages of ipchain. CONTRIBUTING.md explains the layout."""
+"""The tests, in folders that mirror the packages of ipchain. docs/project/testing.md explains the layout."""

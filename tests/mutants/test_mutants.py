@@ -116,7 +116,9 @@ def test_every_mutant_was_tested_and_the_documentation_gives_the_result():
     assert set(record) == {f"{one.id} {model}" for one in (*ALL, *CONTROLS) for model in one.models}
     tested, found, _, _ = totals(record)
     assert found == tested
-    assert f"finds all {found} mutants" in PAGE.read_text(encoding="utf-8")
+    page = PAGE.read_text(encoding="utf-8")
+    assert f"There are {len(ALL)} mutants" in page
+    assert f"all {found} searches succeed" in page
     assert [key for key, entry in record.items() if entry["mutant"] in HARMLESS and entry["finds"]] == []
 
 

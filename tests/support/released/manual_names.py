@@ -16,7 +16,7 @@ from tests.support.released.public_types import (
     list_parameters,
 )
 
-NOT_FOR_USERS = ("architecture.md", "decisions.md")
+NOT_FOR_USERS = ("architecture.md", "decisions.md", "recipes.md", "testing.md")
 
 
 def read_manual():

@@ -379,16 +379,18 @@ def test_every_stream_has_findings_and_they_are_numbered_in_order():
     assert numbers == [*range(1, 7), 15, 7, 8, 9, 16, *range(10, 13), 14]
 
 
-def test_the_manual_has_the_table_first_and_each_claim_with_what_was_varied():
+def test_the_manual_has_the_table_first_and_then_each_claim_in_order():
     page = (ROOT / "docs/evidence/findings.md").read_text(encoding="utf-8")
     content = localize_findings("en")
-    first = content.first_finding
-    findings = [first, *(finding for stream in content.remaining_streams for finding in stream.findings)]
-    lines = [" | ".join(row) for row in first.table.rows]
-    lines += [f"{finding.number} | {finding.claim} | {', '.join(finding.varied)} |" for finding in findings]
+    findings = [finding for stream in content.streams for finding in stream.findings]
+    findings.sort(key=lambda finding: finding.number)
+    lines = [" | ".join(row) for row in content.first_finding.table.rows]
+    lines += [f"| {finding.claim} | {', '.join(finding.varied)} | {finding.limit} |" for finding in findings]
 
-    assert [line for line in lines if line not in page] == []
+    assert [line for line in lines if line not in page] == [], "run 'make docs'"
     assert sorted(lines, key=page.index) == lines
+    assert re.findall(r"(?m)^\| (\d+) \|", page) == [str(number) for number in range(1, len(findings) + 2)]
+    assert "Up to {nearly_all} of the {renewals} rights".format_map(FINDINGS["dating-rule"].stated_values) in page
 
 
 # ---- the figures -----------------------------------------------------------------------------------
