@@ -50,6 +50,15 @@ def test_the_check_of_the_guide_catches_the_naive_protocol_before_the_split(tmp_
     assert re.search(r"FAILED +first .*\n +expected .*\n +observed +At 3\.\d+ s: \w\w commits block", said), said
 
 
+def test_the_diagram_in_the_guide_to_fuzzing_is_an_excerpt_of_the_real_one(tmp_path):
+    page = (ROOT / "docs" / "guides" / "fuzzing.md").read_text(encoding="utf-8")
+    (excerpt,) = re.findall(r"```text\n(.*?)```", page, re.DOTALL)
+
+    _, output = command("run full-disk.ipchain.yaml --allow-code", example_in(tmp_path))
+
+    assert [line for line in excerpt.splitlines() if line not in output] == []
+
+
 HANDED = """\
 assert c.cells == ("raft", "own", "pasted") and c.ok
 rows = c.runs.to_pandas().set_index("cell")
