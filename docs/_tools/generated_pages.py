@@ -10,6 +10,7 @@ from docs._tools.errors_page import format_errors_page
 from docs._tools.glossary_page import format_glossary_page
 from docs._tools.ids_table import format_ids_table
 from docs._tools.invariants_table import format_invariants_table
+from docs._tools.log_table import format_monitoring_page
 from docs._tools.metrics_page import format_metrics_page
 from docs._tools.modes_page import format_modes_page
 from ipchain.scenario.describing.reference import format_reference
@@ -26,6 +27,7 @@ def _replace_generated_part(name: str, table: str) -> str:
 
 
 FORMATTERS: Final[Mapping[str, Callable[[], str]]] = {
+    "../operate/monitoring.md": format_monitoring_page,
     "commands.md": format_commands_page,
     "errors.md": format_errors_page,
     "files.md": lambda: _replace_generated_part("files.md", format_ids_table()),
