@@ -7,6 +7,7 @@ from typing import Final
 
 from docs._tools.commands_page import format_commands_page
 from docs._tools.errors_page import format_errors_page
+from docs._tools.findings_page import format_findings_page
 from docs._tools.glossary_page import format_glossary_page
 from docs._tools.ids_table import format_ids_table
 from docs._tools.invariants_table import format_invariants_table
@@ -27,6 +28,7 @@ def _replace_generated_part(name: str, table: str) -> str:
 
 
 FORMATTERS: Final[Mapping[str, Callable[[], str]]] = {
+    "../evidence/findings.md": format_findings_page,
     "../operate/monitoring.md": format_monitoring_page,
     "commands.md": format_commands_page,
     "errors.md": format_errors_page,
