@@ -3,7 +3,7 @@
 FILES = {
     "own.py": """\
 from ipchain.consensus.raft.core import RaftCore
-from ipchain.extend import Send, drawn_vote, poisson
+from ipchain.extend import Bridge, Send, drawn_vote, poisson
 
 
 class Same(RaftCore):
@@ -12,6 +12,11 @@ class Same(RaftCore):
 
 class Twin(RaftCore):
     pass
+
+
+class LaterWrites(Bridge):
+    command = ("true",)  # never started: no edit of its example shares a cached run
+    writes_later = True
 
 
 class Honest:
@@ -377,6 +382,16 @@ expect:
   - {{id: noticed, eventually: {{evidence: equivocation, against: QM}}}}
   - {{id: safe, always: same-ledger}}
 answers: {{check: noticed}}
+""",
+    f"""{_FOUR}{_LOAD}
+plugins: {{later: {{protocol: "own.py:LaterWrites"}}}}
+consensus: later
+faults: [{{at: 1 s, for: 1 s, disk: {{office: JP, what: stalled, delay: 1 s}}}}]
+""",
+    f"""{_LOAD}
+offices: 7
+consensus: pbft
+faults: [{{at: 1 s, byzantine: {{offices: [QM, QN], behaviour: censor, victim: QO}}}}]
 """,
     """offices: {QM: {name: Meridia, near: EM}, QN: {name: Norland, near: US}, JP: {}, AU: {}}
 duration: 6 s
