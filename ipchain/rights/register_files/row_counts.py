@@ -12,6 +12,9 @@ from ipchain.problems import truncate
 from ipchain.rights.register_files.records import RegisterSheet, RowCounts, Skipped
 
 _MAX_LISTED: Final = 10
+_LOSS_PREFIX: Final = "skipped ({reason}): "
+_TOLERATED_REASONS: Final = ("above the header", "hidden sheet", "no heading", "no record", "overruled")
+"""Release 0.6.0 passed these under `--strict`, so they must not fail it."""
 
 
 def count_rows(sheets: Iterable[RegisterSheet], unread: Iterable[Skipped]) -> tuple[RowCounts, tuple[Skipped, ...]]:
@@ -37,12 +40,18 @@ def describe_skipped(skipped: Iterable[Skipped]) -> Iterator[str]:
     for item in skipped:
         groups.setdefault(item.reason, {}).setdefault(item.file, []).append(item)
     for reason, items_by_file in groups.items():
-        yield f"skipped ({reason}): {format_short_list(map(_describe_file, items_by_file.values()), _MAX_LISTED)}"
+        files = format_short_list(map(_describe_file, items_by_file.values()), _MAX_LISTED)
+        yield _LOSS_PREFIX.format(reason=reason) + files
 
 
 def describe_possible_losses(skipped: Iterable[Skipped]) -> Iterator[str]:
     """Yield the notes on what is skipped although it may hold data of the register."""
     return describe_skipped(item for item in skipped if item.may_hold_data)
+
+
+def is_tolerated_loss(note: str) -> bool:
+    """Return whether a note names a loss that `--strict` accepts. A stored run has only the text of its notes."""
+    return any(note.startswith(_LOSS_PREFIX.format(reason=reason)) for reason in _TOLERATED_REASONS)
 
 
 def _describe_file(items: Sequence[Skipped]) -> str:

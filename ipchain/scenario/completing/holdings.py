@@ -29,6 +29,7 @@ from ipchain.rights.register_files.records import (
     ParsedRight,
     UnreadableRegister,
 )
+from ipchain.rights.register_files.row_counts import is_tolerated_loss
 from ipchain.scenario.completing.imported_names import (
     build_party_resolver,
     convert_records,
@@ -370,7 +371,10 @@ def _read_once(request: _ReadRequest, stored_registers: bytes) -> ParsedRegister
 def _report_refusals(
     source: Holdings, register: ParsedRegister, today: date, position: Position, report: ProblemReport
 ) -> None:
-    """Report unreadable records as an error (E321). If they may be skipped, warn only of over a tenth (W630)."""
+    """Report unreadable records as an error (E321). If they may be skipped, warn only of over a tenth (W630).
+
+    The import's notes become warnings too.
+    """
     refusals = register.refused
     record_count = len(refusals) + len(register.taken)
     message = f"{len(refusals):,} of the {record_count:,} records of {source.office} cannot be read"
@@ -389,9 +393,14 @@ def _report_refusals(
 
     if len(refusals) * 10 > record_count:
         report.add("W630", position, f"{message}, and are left out", "", *details[:3], *counts)
-    if assumptions := [note for note in register.notes if note != EQUAL_SHARES_NOTE]:
+
+    losses = [note for note in register.notes if is_tolerated_loss(note)]
+    if assumptions := [note for note in register.notes if note not in (EQUAL_SHARES_NOTE, *losses)]:
         message = f"the import of the files of {source.office} rests on assumptions"
         report.add("W630", position, message, "", *(f"{note}." for note in assumptions), *counts)
+    if losses:
+        message = f"the files of {source.office} may state more than was read"
+        report.add("W633", position, message, "", *(f"{note}." for note in losses), *counts)
 
 
 def _resolve_references(

@@ -4,6 +4,7 @@ import csv
 import io
 import json
 import random
+import re
 from collections import Counter
 from xml.sax.saxutils import escape
 
@@ -286,6 +287,28 @@ def test_the_counts_are_the_same_in_every_output(tmp_path):
     (tmp_path / "s.yaml").write_text(f"ipchain: 1\ncalendar: 2026-03-02\noffices: [EM, GB, DE, FR]\n{holdings}\n")
     warnings = ipchain("check", "s.yaml", cwd=tmp_path).all
     assert all(line in warnings for line in ("W630", counts, *names)), warnings
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("sheets", "code", "exit_code"),
+    [
+        ({"Marks": (HEADER, AURORA), "2020": (HEADER, CIRRUS)}, "W633", 0),
+        ({"Marks": (HEADER, (*AURORA, "call the agent"))}, "W633", 0),
+        ({"Marks": (HEADER, AURORA, ("see the file",))}, "W630", 2),
+    ],
+    ids=["hidden sheet", "no heading", "remark"],
+)
+def test_strict_fails_only_on_the_skips_that_released_versions_reported(tmp_path, sheets, code, exit_code):
+    (tmp_path / "a.xlsx").write_bytes(as_workbook(sheets, hidden=["2020"]))
+    (tmp_path / "s.yaml").write_text(
+        "ipchain: 1\ncalendar: 2026-03-02\noffices: [EM, GB, DE]\nholdings: {EM: a.xlsx}\n"
+    )
+
+    output = ipchain("check", "s.yaml", "--strict", cwd=tmp_path)
+
+    assert (output.code, re.findall(r"W63\d", output.all)[:1]) == (exit_code, [code]), output.all
+    assert "skipped (" in output.all
 
 
 # ---- generated registers ------------------------------------------------------------------------------
