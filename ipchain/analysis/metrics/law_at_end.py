@@ -26,7 +26,7 @@ from ipchain.foundation.trace import (
     PacketTaken,
     StepDecided,
 )
-from ipchain.rights import scope
+from ipchain.rights import clauses, scope
 from ipchain.rights.actions import Extend
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.register import Registers
@@ -127,8 +127,11 @@ class LawAtEnd:
     def list_replaced_parts(self, right_id: str, office: OfficeId) -> Sequence[RegisterPart]:
         """List the parts of a named right that had ended at this office when it was filed there again."""
         right = self.find_right(right_id, office)
-        if right is None or all(part.office != office for part in right.former_parts):
+        if right is None:
             return ()
+        notes_former_parts = clauses.LICENCE_ENDS_WITH_RIGHT.is_in_version(self.scenario.law)
+        if notes_former_parts and all(part.office != office for part in right.former_parts):
+            return ()  # this saves the replay
         return self._replaced_parts.get((right_id, office), ())
 
     @cached_property
