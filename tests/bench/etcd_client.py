@@ -1,7 +1,7 @@
 """Just enough gRPC to ask etcd, without a client library that would cost more than etcd does.
 
 HTTP/2 with prior knowledge (RFC 9113), header fields as plain literals (RFC 7541, 6.2.2), and messages in protocol
-buffers written by hand (etcd's `rpc.proto`). The connection's flow control is kept; no stream needs its own, because
+buffers encoded directly (etcd's `rpc.proto`). The connection's flow control is kept; no stream needs its own, because
 no message comes near 64 KiB.
 """
 

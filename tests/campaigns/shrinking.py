@@ -3,8 +3,8 @@
     python -m tests.campaigns.shrinking                     # every planted mistake of the table below
     python -m tests.campaigns.shrinking --only m33,R31
 
-Size is the number of offices, faults, steps and filings together. The least one is counted by hand: the offices that
-the rule needs to go wrong, and whatever must happen to them.
+Size is the number of offices, faults, steps and filings together. The least one is derived independently: the offices
+that the rule needs to go wrong, and whatever must happen to them.
 """
 
 import argparse

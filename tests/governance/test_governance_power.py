@@ -275,7 +275,7 @@ def test_a_chair_has_all_the_power_at_its_turn_and_everybody_the_same_over_all_t
 
 
 def test_two_chambers_of_a_hundred_members_each_are_two_games_multiplied():
-    """By hand: to swing in one's own chamber while the other wins; 51 of 100 are needed in each."""
+    """Derived independently: to swing in one's own chamber while the other wins; 51 of 100 are needed in each."""
     members = offices(200)
     north, south = (
         Chamber("north", assign_one_vote_each(members[:100])),

@@ -1,4 +1,4 @@
-"""Cohen's kappa and mapping coverage, by hand and against a second computation that shares no line with the first."""
+"""Cohen's kappa and mapping coverage, against values derived independently and against a second implementation."""
 
 from fractions import Fraction
 from itertools import permutations, product

@@ -1,4 +1,4 @@
-"""A witness for each mistake of `held_out_mutants`: steps by hand that hold as they are, and fail with it planted.
+"""A witness for each mistake of `held_out_mutants`: scripted steps that hold as they are, and fail with it planted.
 
 The docstring of a witness says what harm the mistake does. No witness draws a schedule.
 """

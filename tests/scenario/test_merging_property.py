@@ -1,4 +1,4 @@
-"""For random changes, `extends`, `--set`, `Scenario.set` and `sweep` all give the file as edited by hand.
+"""For random changes, `extends`, `--set`, `Scenario.set` and `sweep` all give the same as editing the file.
 
 The oracle edits a flat table of settings, and shares no code with the merge. Each way spells the same change at
 random: in short or long forms, as groups or as paths, and with its keys in any order.

@@ -1,6 +1,6 @@
 """Decides, check by check, whether the lateness of a live run could have changed the verdict.
 
-A stall is a period in which the run lagged by more than its allowance. It can change only what is settled after it
+A lag is a period in which the run was late by more than its allowance. It can change only what is settled after it
 begins, and what it can change depends on the kind of claim that the verdict makes (`_Claim`). Such a verdict becomes
 "not tested"; all others stand, whether they pass or fail.
 
@@ -44,14 +44,14 @@ _TIMEOUT_WORDS: Final = frozenset({"lapsed", "too-late"})
 
 
 class _Claim(Enum):
-    """What a verdict claims, which decides how a stall before it is settled affects it."""
+    """What a verdict claims, which decides how a lag before it is settled affects it."""
 
     OBSERVED = auto()
     """Something happened, or a safety invariant held or broke. That is true at any timing."""
     IN_TIME = auto()
-    """A deadline was met. A stall only makes that harder, unless it delays a fault or the deadline itself."""
+    """A deadline was met. A lag only makes that harder, unless it delays a fault or the deadline itself."""
     TIMING_DEPENDENT = auto()
-    """Something was slow, missing or other than expected, or a measurement. Any stall may be the cause."""
+    """Something was slow, missing or other than expected, or a measurement. Any lag may be the cause."""
 
 
 class LatenessReview:
@@ -95,7 +95,7 @@ class LatenessReview:
             self._idle_since = last_work_at
 
     def discount(self, scenario: Scenario, verdicts: Iterable[Verdict], end: Micros) -> tuple[Verdict, ...]:
-        """Mark as not tested the verdicts that a stall could have changed. `scenario` is that of their ledger."""
+        """Mark as not tested the verdicts that a lag could have changed. `scenario` is that of their ledger."""
         expectations = {expectation.id: expectation for expectation in scenario.expect}
         reviewed_verdicts = []
         for verdict in verdicts:
@@ -107,7 +107,7 @@ class LatenessReview:
     def _find_relevant_stall(
         self, verdict: Verdict, expectation: Expectation | None, scenario: Scenario, end: Micros
     ) -> Stall | None:
-        """Find the longest stall that could have changed the verdict; None if the verdict stands."""
+        """Find the longest lag that could have changed the verdict; None if the verdict stands."""
         if verdict.finding is Finding.NOT_TESTED or not self._lateness.stalls:
             return None
 
@@ -127,11 +127,11 @@ class LatenessReview:
         return max(stalls, key=lambda stall: stall.worst_us, default=None)
 
     def _delays_fault(self, stall: Stall) -> bool:
-        # An overdue fault is recorded just after the stall that delayed it.
+        # An overdue fault is recorded just after the lag that delayed it.
         return any(stall.start <= at <= stall.end + self._lateness.allowed_us for at in self._fault_changes_at)
 
     def _extends_window(self, stall: Stall, expectation: Expectation | None) -> bool:
-        """Return whether the stall delayed a step whose decision ends the check's window or starts its deadline."""
+        """Return whether the lag delayed a step whose decision ends the check's window or starts its deadline."""
         if expectation is None:
             return False
         window = build_window(expectation)
@@ -200,7 +200,7 @@ def _classify(
     if isinstance(check, Limit):
         return _classify_met_limit(check)
     is_about_end_state = verdict.kind not in {"outcome", "decision", "eventually"}
-    if is_about_end_state and has_undecided_step:  # without the stall, that step might have changed the state
+    if is_about_end_state and has_undecided_step:  # without the lag, that step might have changed the state
         return _Claim.TIMING_DEPENDENT
 
     has_time_bound = expectation.within_us is not None or expectation.during is not None or expectation.outside_faults
@@ -225,7 +225,7 @@ def _classify_guarantee(name: str, verdict: Verdict, scenario: Scenario) -> _Cla
 
 def _classify_met_limit(limit: Limit) -> _Claim:
     metric = ALL_METRICS[limit.metric]
-    if metric.is_plugin or limit.of_before:  # a stall may have worsened the baseline
+    if metric.is_plugin or limit.of_before:  # a lag may have worsened the baseline
         return _Claim.TIMING_DEPENDENT
     if metric.unit == "time" or metric.has_deadline or metric.name in _METRICS_OF_DELAY:
         is_met_by_delay = limit.high is not None if metric.more_is_better else bool(limit.low)
@@ -234,7 +234,7 @@ def _classify_met_limit(limit: Limit) -> _Claim:
 
 
 def _reports_timeout(verdict: Verdict) -> bool:
-    """Return whether the observed outcome is itself a missed deadline, which a stall can cause."""
+    """Return whether the observed outcome is itself a missed deadline, which a lag can cause."""
     for _, event in verdict.evidence:
         if isinstance(event, StepDecided | MotionDecided) and event.outcome in _TIMEOUT_WORDS:
             return True

@@ -9,12 +9,12 @@ from ipchain.foundation.names import SECOND, Micros
 from ipchain.foundation.structs import replaceable
 
 ABORT_LATENESS_US: Final = 5 * SECOND
-"""In real time. A computer recovers from a short stall; one that is this late is overloaded."""
+"""In real time. A computer recovers from a short lag; one that is this late is overloaded."""
 
 
 @replaceable
 class Stall(Struct, frozen=True):
-    """A period in which a live run lagged by more than its allowance, and the worst lateness in it."""
+    """A lag: a period in which a live run was late by more than its allowance, and the worst lateness in it."""
 
     start: Micros
     end: Micros
@@ -24,7 +24,7 @@ class Stall(Struct, frozen=True):
 
 @replaceable
 class Lateness(Struct, frozen=True):
-    """The worst lateness of a live run, the moment at which it occurred, the allowance, and the stalls in order."""
+    """The worst lateness of a live run, the moment at which it occurred, the allowance, and the lags in order."""
 
     worst_us: Micros
     worst_at: Micros

@@ -22,7 +22,7 @@ MIN_ALLOWED_LATENESS_US: Final = 100 * MILLISECOND
 
 @dataclass(slots=True)
 class LatenessMeter:
-    """Tracks the worst lateness and the stalls, in the time of the run."""
+    """Tracks the worst lateness and the lags, in the time of the run."""
 
     allowed_us: Micros
     worst_us: Micros = 0
@@ -39,7 +39,7 @@ class LatenessMeter:
             self._add_stall(Stall(due - unobserved_us, now, late_us, now))
 
     def _add_stall(self, new_stall: Stall) -> None:
-        """Merge the stall with those that it overlaps. Other processes report theirs out of order."""
+        """Merge the lag with those that it overlaps. Other processes report theirs out of order."""
         first = bisect_left(self.stalls, new_stall.start, key=attrgetter("end"))
         last = bisect_right(self.stalls, new_stall.end, key=attrgetter("start"))
         overlapping = (new_stall, *self.stalls[first:last])

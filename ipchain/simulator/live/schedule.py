@@ -1,6 +1,6 @@
 """The ordered schedule of a live run: steps, faults and messages in flight.
 
-asyncio does not order callbacks with equal times, and after a stall it runs all overdue ones at once. This schedule
+asyncio does not order callbacks with equal times, and after a lag it runs all overdue ones at once. This schedule
 orders entries by time, then by insertion, and yields to the offices between two times. So a slow computer changes when
 things happen, but not their order. Offices keep their own timers (`ipchain.node.host`).
 """

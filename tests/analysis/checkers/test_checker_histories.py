@@ -1,4 +1,4 @@
-"""What clients are told fits one order of events: the histories of rights, from events made by hand."""
+"""What clients are told fits one order of events: the histories of rights, from synthetic events."""
 
 from msgspec.structs import replace
 

@@ -1,4 +1,4 @@
-"""`liveness` on events that are made by hand. `test_liveness_under_faults` judges whole runs."""
+"""`liveness` on synthetic events. `test_liveness_under_faults` judges whole runs."""
 
 import pytest
 

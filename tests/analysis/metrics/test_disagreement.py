@@ -271,7 +271,7 @@ def test_a_live_run_measures_it_too():
     assert longest_us >= result.ended_at_us - first_commit_us
 
 
-# ---- traces made by hand -------------------------------------------------------------------------
+# ---- synthetic traces ----------------------------------------------------------------------------
 
 
 def commit(office, block, previous, height):

@@ -1,4 +1,4 @@
-"""Coverage and gap, deals, conflicts of licences, and claims of priority, from traces made by hand."""
+"""Coverage and gap, deals, conflicts of licences, and claims of priority, from synthetic traces."""
 
 from datetime import date
 from fractions import Fraction

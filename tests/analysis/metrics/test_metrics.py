@@ -1,4 +1,4 @@
-"""Every metric on traces made by hand, against values worked out by hand. Definitions: docs/reference/metrics.md."""
+"""Every metric on synthetic traces, against values derived independently. Definitions: docs/reference/metrics.md."""
 
 from fractions import Fraction
 

@@ -1,4 +1,4 @@
-"""Decision time, participation and deadlock over motions made by hand."""
+"""Decision time, participation and deadlock over synthetic motions."""
 
 from fractions import Fraction
 

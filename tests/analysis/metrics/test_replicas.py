@@ -1,4 +1,4 @@
-"""Divergence and staleness on traces made by hand, against values worked out by hand."""
+"""Divergence and staleness on synthetic traces, against values derived independently."""
 
 from fractions import Fraction
 

@@ -1,7 +1,4 @@
-"""Planted faults: each must be caught by the drawn schedules, or the schedules prove nothing.
-
-The numbers are those of the list of known mistakes in published implementations.
-"""
+"""Planted faults: each must be caught by the drawn schedules, or the schedules prove nothing."""
 
 import pytest
 

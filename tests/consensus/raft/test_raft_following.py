@@ -117,7 +117,7 @@ def test_a_log_that_does_not_fit_is_refused_with_the_place_to_look_next():
     ],
 )
 def test_a_leader_of_an_old_term_is_told_the_own_term_and_restarts_no_wait(message, reply):
-    """Mutant R29."""
+    """Otherwise a deposed leader that keeps sending could prevent an election."""
     core = follower(1)
     before = memory_of(core)
     effects = core.receive(1 * SECOND, AB, message)

@@ -12,7 +12,7 @@ def test_votes_of_an_earlier_height_free_no_office_from_a_lock():
     net = Net(checks=False).start()
     net.submit(1)
     net.run(300 * MS)
-    net.groups = tuple({office} for office in net.offices)  # from here on everything comes by hand
+    net.groups = tuple({office} for office in net.offices)  # from here on the test delivers every message
     height, leads = 2, [proposer_of(net.powers, 2, round_) for round_ in range(9)]
     locked, liar = (next(one for one in net.offices if one not in leads[:1]), leads[0])
     liar = next(one for one in net.offices if one not in {locked, leads[0]})

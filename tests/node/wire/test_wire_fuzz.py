@@ -1,4 +1,4 @@
-"""A fixed slice of the fuzzing campaign, and proof that the campaign sees what it looks for (W-11).
+"""A fixed slice of the fuzzing campaign, and proof that the campaign sees what it looks for.
 
 The whole of it: python -m tests.campaigns.wire_fuzz 1000000
 """

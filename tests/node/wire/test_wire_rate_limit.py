@@ -22,7 +22,6 @@ GENEROUS = Rate(10**9, 10**9)
 
 
 def test_the_standard_budgets_are_those_of_the_requirements():
-    """W-10."""
     assert Budgets() == DEFAULT_BUDGETS
     assert Rate(500, 1_000) == DEFAULT_BUDGETS.consensus
     assert DEFAULT_BUDGETS.sync.per_second == 2 * MIB

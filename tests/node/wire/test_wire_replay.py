@@ -218,7 +218,7 @@ def test_a_header_field_that_the_signature_did_not_cover_would_show_here():
 
 
 def test_an_altered_signature_of_the_same_strength_is_refused():
-    """RFC 8032: S below the order of the group, no points of small order; libsodium refuses the rest (K-08)."""
+    """RFC 8032: S below the order of the group, no points of small order; libsodium refuses the rest."""
     wire = WireHarness()
     frame = wire.frame(SAMPLES["prepare"])
     order = 2**252 + 27742317777372353535851937790883648493

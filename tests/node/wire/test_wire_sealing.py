@@ -289,7 +289,6 @@ def test_a_publish_has_no_more_pieces_than_smallest_frames_fit():
 @pytest.mark.sampled(16)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_no_frame_holds_a_byte_of_the_secret(name):
-    """K-03: what signs neither prints nor travels."""
     message = SAMPLES[name]
     wire = WireHarness(PROTOCOL_OF[type(message)])
 

@@ -1,4 +1,4 @@
-"""How far offices were behind, against a count made by hand from the trace."""
+"""How far offices were behind, against a count derived independently from the trace."""
 
 from dataclasses import replace
 

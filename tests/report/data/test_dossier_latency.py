@@ -1,4 +1,4 @@
-"""How long requests took, against the metric and against percentiles taken by hand from the trace."""
+"""How long requests took, against the metric and against percentiles derived independently from the trace."""
 
 from dataclasses import replace
 from functools import cache

@@ -1,4 +1,4 @@
-"""Requests over time, against counts made by hand from the trace."""
+"""Requests over time, against counts derived independently from the trace."""
 
 import msgspec
 import pytest

@@ -1,4 +1,4 @@
-"""Events made by hand, so that a test says only what matters to it."""
+"""Synthetic events, so that a test says only what matters to it."""
 
 from collections.abc import Iterable
 

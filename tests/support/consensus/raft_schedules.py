@@ -173,9 +173,11 @@ def _restart_later(network: Network, name: OfficeId, rng: RandomStream) -> None:
 
 
 def _judge_end(network: WatchedNetwork) -> None:
-    """One leader, one ledger, every entry handed in at the end is on it, nothing waits (R-L1).
+    """Check the end of a schedule. A failure and the kill table name the rule by its id:
 
-    The voters are the ledger's members (R-54), and the leader is one of them (R-55).
+    R-L1  there is one leader and one ledger, every entry submitted at the end is on it, and nothing waits
+    R-54  the voters are the ledger's members
+    R-55  the leader is one of them
     """
     demand(len(network.leaders()) == 1, "R-L1", network.leaders())
     leader = network.places[network.leaders()[0]]

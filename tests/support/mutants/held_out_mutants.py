@@ -2,7 +2,7 @@
 
 Each is our rendering of its report in this code. All are searched for with ordinary schedules.
 
-Not here: the harm that each does, which a witness shows by hand (`test_held_out_mutants`).
+Not here: the harm that each does, which a witness shows in scripted steps (`test_held_out_mutants`).
 """
 
 from ipchain.consensus.authority.deciding import Finalizer

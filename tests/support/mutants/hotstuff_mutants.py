@@ -139,8 +139,8 @@ MUTANTS = (
         TWO_VOTES,
         put(SafetyRecord, "replay", does_nothing),
     ),
-    # Two mistakes of the lists do no harm: no quorum of honest votes ever leads to a lower lock (m57), and a
-    # certificate as old as the lock is that of the lock itself (m62). The next and H04 take their place.
+    # Two published mistakes are harmless here: no quorum of honest votes ever leads to a lower lock, and a
+    # certificate as old as the lock is that of the lock itself. The next and H04 take their place.
     Mutant(
         "m68",
         "every view has another leader",
@@ -209,7 +209,7 @@ MUTANTS = (
         SETTLES,
         around(voting.Voting, "on_vote", _repeats_spoil),
     ),
-    # In the published bug H10 a badly signed vote replaces a good one. Here only the voter could send it.
+    # In a published bug, a badly signed vote replaces a good one. Here only the voter could send it.
     Mutant(
         "H29",
         "after a timeout a proposal may stand on any certificate",

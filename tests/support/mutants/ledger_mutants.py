@@ -53,7 +53,7 @@ MUTANTS = (
            around(RegisterPart, "allows", _lapsed_rights_are_sold), judge="entries"),
     Mutant("m96", "the hash of an entry is made like that of two others", "RFC 6962, section 2.1", PROOFS,
            put(merkle, "_LEAF", merkle._NODE), judge="forgeries"),
-    # The list has packets and clients between ledgers, which are not here. In their place: what certificates are for.
+    # These mistakes are known from bridges between ledgers. Here they are planted in certificates.
     Mutant("m97", "a certificate counts although no quorum has decided its block", "Nomad bridge", PROOFS,
            around(proof, "check_certificate", _no_quorum_asked), judge="forgeries"),
     Mutant("m98", "a quorum's proof counts for any block", "BNB bridge", PROOFS,

@@ -25,7 +25,7 @@ SETTLES = ("core-settles-is-final", "core-goes-on-is-final", "all-agree", "core-
 
 @dataclass(frozen=True)
 class Mutant:
-    """`id` and `origin` as in the lists of published mistakes; `fires` are the guarantees that it must break.
+    """`origin` says where the mistake is known from; `fires` are the guarantees that it must break.
 
     One of them is enough. `judge` is the harness that can show it (`judges`), `only` a size or setting it needs.
     """

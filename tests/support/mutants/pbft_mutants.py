@@ -324,7 +324,7 @@ MUTANTS = (
         (*FORKS, *SETTLES),
         around(Execution, "announce", _own_checkpoint_is_stable),
     ),
-    # In the list a member that caught up stays between two views for ever (P14). Here every later view lets it in.
+    # No mutant keeps a member that caught up between two views for ever, because every later view lets it in.
     Mutant(
         "m45",
         "f + 1 members make a checkpoint stable",

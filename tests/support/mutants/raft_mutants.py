@@ -326,8 +326,8 @@ IN_OFFICES = (
     Mutant(
         "m15", "a refusal moves the match", "textbook", FORKS, _handler(messages.AppendRefused, _match_of_a_refusal)
     ),
-    # The next two replace published mistakes that are harmless here. Without a no-op (m16), a leader commits old
-    # entries with the next filing, and offices retransmit every 2 s. If any message resets the election timer (R29),
+    # The next two replace published mistakes that are harmless here. Without a no-op, a leader commits old
+    # entries with the next filing, and offices retransmit every 2 s. If any message resets the election timer,
     # leaderless offices still send so little that a timer expires.
     Mutant(
         "R05",

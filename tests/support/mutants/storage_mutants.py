@@ -78,7 +78,7 @@ MUTANTS = (
         put(WitnessFile, "write", _sync_again),
         judge="power cuts",
     ),
-    # In the list the chain of hashes skips empty records, which this store never has.
+    # A chain of hashes that skips empty records would be harmless, since this store has none.
     Mutant(
         "m87",
         "a broken record is accepted",

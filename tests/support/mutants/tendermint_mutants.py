@@ -134,8 +134,8 @@ MUTANTS = (
         FORKS,
         around(Algorithm, "upon_proposal_with_polka", without_lock),
     ),
-    # Two published mistakes are harmless here: no value becomes valid after the precommit (m72), and a locked value is
-    # hidden (H13). A stalled office retransmits its messages with the proof of its value.
+    # Two published mistakes are harmless here: no value becomes valid after the precommit, and a locked value is
+    # hidden. A stalled office retransmits its messages with the proof of its value.
     Mutant(
         "m80",
         "who votes in two rounds is accused of two votes",

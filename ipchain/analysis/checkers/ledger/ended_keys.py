@@ -1,4 +1,4 @@
-"""Checks that no entry takes effect under a replaced or revoked key, or is refused under a valid one (K-09, K-10).
+"""Checks that no entry takes effect under a replaced or revoked key, or is refused under a valid one.
 
 The checker follows each office's ledger separately. Its key changes determine which key signs from which block. The
 block that contains a change is the last one for the old key.

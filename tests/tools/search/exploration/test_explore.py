@@ -75,7 +75,7 @@ def test_the_same_search_sees_the_same_worlds():
 
 @pytest.mark.broad
 def test_an_office_that_votes_as_often_as_it_is_asked_is_found(monkeypatch):
-    """R04 and R05 of the list of known mistakes."""
+    """Like the mutants R04 and R05."""
     monkeypatch.setattr(rules, "vote_refusal", lambda *_: None)
     found = build_exploration("raft").run(2, 50_000)
     assert "one-vote-per-term" in found.violation
@@ -84,7 +84,7 @@ def test_an_office_that_votes_as_often_as_it_is_asked_is_found(monkeypatch):
 
 @pytest.mark.broad
 def test_a_log_cut_by_every_append_is_found(monkeypatch):
-    """R07: a delayed message takes away what came after it."""
+    """A delayed message takes away what came after it."""
     monkeypatch.setattr(rules, "missing_from", lambda *_: 0)
     found = build_exploration("raft").run(2, 60_000)
     assert found.violation

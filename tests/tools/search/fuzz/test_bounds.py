@@ -30,7 +30,7 @@ def calm(model):
 def test_a_leader_behind_a_slow_line_breaks_the_bound_when_late_answers_count_like_any(monkeypatch):
     """The offices must not wait for a leader whose delay is 16 timeouts."""
     schedule = draw_schedule("raft", 641, draw=1)
-    settings = replace(schedule.consensus.settings, commit_notice=False)  # the timing with which it was found
+    settings = replace(schedule.consensus.settings, commit_notice=False)  # this case depends on that timing
     schedule = replace(schedule, consensus=replace(schedule.consensus, settings=settings))
     assert play(schedule).broken == ()
 
