@@ -24,7 +24,7 @@ _TERMS: Final = Section("word-figure")
 
 _INTRODUCTION: Final = """
 This page defines every metric of a run, under its usual term and with the name that scenarios use.
-Stored results use [ids](results.md#names-and-ids).
+Stored results use [ids](files.md#names-and-ids).
 For example, this expectation requires a median commit latency below two seconds:
 
 ```yaml
@@ -170,6 +170,11 @@ For a metric with details by kind of message, a kind takes the place of the stat
 It is 0 under a protocol that sends none.
 A plugin's metric takes statistics, but no filter.
 
+`except_hit_by` omits all requests at the offices that a fault hits, also before and after it.
+The fault must single out offices, which a partition into groups does not.
+A fault on a link hits both ends, and a one-way partition the offices under `from`.
+Nothing is omitted in a run in which the fault never begins.
+
 Percentiles use the nearest rank. `p99` needs 1,000 samples.
 With fewer, a limit on it holds if every sample is within the limit and none is unfinished; otherwise it is not tested.
 `p90` of fewer than 10 samples and `p95` of fewer than 20 are the maximum.
@@ -177,6 +182,97 @@ The Consensus line then prints `(max)`, and other reports say so.
 Each metric below names the statistics that tables show, and the first is its default.
 It takes the other statistics too, unless it is one value per run or takes no window.
 """
+_INTEROPERABILITY_RULES: Final = """
+## Counting transactions
+
+[Interoperability](../concepts/interoperability.md) explains these metrics by an example.
+They include the warm-up.
+Comparisons and fuzzing compute only those that the scenario names.
+`disagreement_time` covers each [ledger](../concepts/linked-ledgers.md), and the other outcomes all ledgers together.
+With several ledgers, `summary.json` has the metrics of each under `ledgers[].metrics`.
+
+A filing abroad is an `extend`, or a `register` that claims priority; both count under `of: extend`.
+These requests serve one transaction:
+
+- assignments with the same `deal`, or licences with the same `deal`;
+- a licence, and its repetitions at other offices;
+- a contract and its [further requests](contracts.md), also those that `recordal` adds;
+- a `record`, and the right's latest assignment that was not refused.
+
+`holder_requests` leaves out forwarded requests and retries.
+A Madrid or Hague extension is one request, and so is each direct filing or national phase.
+
+### Targets
+
+A target is one right in one jurisdiction.
+The jurisdictions are those in `to` or `territory`, or else those where the assigned right was live at the contract.
+WIPO is never a target.
+Classes or a share that a rival takes from an assignment are a further, ineffective target:
+a buyer who loses one of two classes in Japan has two targets there, and one is effective.
+
+Each target is judged by what its best request has achieved:
+
+| Result | When |
+| --- | --- |
+| effective | A dealing came to bind third parties, or a filing was accepted with the priority that it claims. |
+| unknown | A rule of law is missing, or the case is outside the [scope](../concepts/scope.md). |
+| unknown | A designation is unanswered, the ledger has forked, or the entry is forged with a stolen key. |
+| ineffective | Otherwise; also if the application was later refused, or the request was never committed or never due. |
+
+A later surrender, expiry, lapse, cancellation, resale, end of a licence or departure of the office changes no result.
+Only a finding on the entry itself does: that it was forged, revoked, undone by a decision on the title, or outranked.
+
+An act has no targets if it is refused on a ground that every office has, such as lack of title or a freezing order.
+It keeps them if a delay or the order of entries may have caused the refusal, or if its office was suspended.
+Its requests count in either case, except those of a stranger to the right.
+If that leaves a run without targets, its shares are 0 with no sample, and fail no limit.
+Any other limit without a sample is NOT TESTED.
+
+### Exchanges
+
+The pass rates count these exchanges between offices:
+
+- a designation, or another request to a linked ledger, which counts on both ledgers;
+- a priority claim, assignment, licence or recordal that rests on another office's entry;
+- a certificate that another office verifies;
+- a motion or ballot, which goes to all other members.
+
+A refusal that every office would make passes all layers: a sale by a non-owner, a missed time limit, a second ballot,
+a forged signature.
+A layer leaves out the exchanges that it cannot judge, and those that are still open in the last 10 s.
+Lost messages are counted separately, because offices resend them.
+
+The report, the answer to a question, and each rate's `detail` give the number of exchanges between offices.
+A layer that judged none reports the rate of domestic requests, which can fail only the technical layer;
+a limit's verdict says so.
+
+In a round trip, a right of a kind that the other office does not register is lost completely.
+
+### Outcomes in reports
+
+The [terminal](terminal.md), the report's tiles and the lines "Interoperability" in `summary.md` use these words:
+
+| Words | Meaning |
+| --- | --- |
+| effective in EM | Every target there is effective. |
+| not GB, not effective in GB | No target there is effective. |
+| only some effective in GB | Some targets there are effective, and some are not. |
+| some effective in GB, some unknown in GB | The effect of some targets there is not known. |
+| effect unknown in QA | The effect there is not known. |
+| in 9 jurisdictions | More than six are counted, not named. |
+| 2 reached no office | These generated filings were not committed, so the trace names no jurisdiction. |
+| effect took up to 60 days | The maximum of `days_to_effect`; absent if it is 0. |
+| all refused | Every transaction was refused on a ground that every office has. |
+| copies disagreed | The maximum of `disagreement_time`; absent below 1 s, and "at least" if they still disagree. |
+| status divergence | `divergence`, if above 0. |
+| timely requests counted as in time | `deadlines_met`, if a request was submitted within a legal time limit. |
+
+A `limit` or a question counts targets instead, and names the jurisdictions without effect:
+`2 of 4 (not all in GB; 1 not known, in QA)`.
+The HTML report has a table by verb and jurisdiction, and so has each outcome's `detail` in `summary.json` and Python.
+"""
+_RULES_BY_GROUP: Final = {"Interoperability": _INTEROPERABILITY_RULES}
+"""The counting rules that follow the metrics of a group."""
 _FILTERS: Final = (
     ("`at_office`", "the samples of one office; for a link, the receiving office; for a transaction, the jurisdiction"),
     ("`of`", "the requests or transactions with one verb, such as `assign`"),
@@ -227,6 +323,8 @@ def format_metrics_page() -> str:
         blocks.append(f"## {group}")
         for metric in metrics:
             blocks += _format_metric(metric)
+        if group in _RULES_BY_GROUP:
+            blocks.append(_RULES_BY_GROUP[group])
 
     return format_page("Metrics", blocks)
 
