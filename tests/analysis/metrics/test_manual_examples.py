@@ -100,3 +100,14 @@ def test_the_example_of_the_statistics_has_the_samples_that_the_page_shows():
         texts = [f"{single_run}consensus: {{block_interval: {interval}}}\nseed: {seed}\n" for seed in range(1, 7)]
         medians_us = [run_text(text).metrics["commit_latency"].median for text in texts]
         assert " | ".join(str(round(median_us / 1000)) for median_us in medians_us) == samples
+
+
+def test_the_example_of_the_costs_has_the_values_of_its_table():
+    (example,) = read_examples("concepts/costs.md")
+    comparison = ipchain.compare(ipchain.load(example), jobs=1)
+
+    response_times_ms = [round(row["estimate"] / 1000) for row in comparison.summary("response_time.median")]
+    utilisations = [round(row["estimate"] * 100) for row in comparison.summary("cpu_utilisation")]
+
+    rows = re.findall(r"\| (\d+) ms \| (\d+) %$", read_page("concepts/costs.md"), re.MULTILINE)
+    assert list(zip(response_times_ms, utilisations, strict=True)) == [(int(ms), int(share)) for ms, share in rows]
