@@ -1,15 +1,13 @@
 """Generate the tables of docs/evidence/findings.md from `scenarios/findings.yaml`. The rest of the page is written."""
 
-import re
 from pathlib import Path
 from typing import Final
 
-from docs._tools.markdown_text import escape, format_table
+from docs._tools.markdown_text import escape, fill_generated_parts, format_table
 from ipchain.tools.findings.file import HARMONISATION_NUMBER
 from ipchain.tools.findings.shown import FindingTable, LocalizedFindings, localize_findings
 
 _PAGE: Final = Path(__file__).resolve().parents[1] / "evidence" / "findings.md"
-_GENERATED_PART: Final = re.compile(r"<!-- generated -->.*?<!-- end -->", re.DOTALL)
 _LABEL_HEADING_BY_ID: Final = {"global-assignment": "Design", "central-database": "Fault"}
 """The findings whose own table the page shows, in its order, with the heading of the first column."""
 _HARMONISATION_CELLS: Final = ("", "[The harmonisation table](#the-harmonisation-table)", "", "")
@@ -23,11 +21,7 @@ def format_findings_page() -> str:
     }
     tables = [_format_figure(table_by_id[name], heading) for name, heading in _LABEL_HEADING_BY_ID.items()]
     tables.append(_format_claims(content))
-
-    page, *later_texts = _GENERATED_PART.split(_PAGE.read_text(encoding="utf-8"))
-    for table, text in zip(tables, later_texts, strict=True):
-        page += f"<!-- generated -->\n\n{table}\n\n<!-- end -->{text}"
-    return page
+    return fill_generated_parts(_PAGE, *tables)
 
 
 def _format_figure(table: FindingTable, label_heading: str) -> str:

@@ -1,6 +1,5 @@
 """Write the reference pages that are made from the code and its data. `make docs` runs this."""
 
-import re
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Final
@@ -12,19 +11,12 @@ from docs._tools.glossary_page import format_glossary_page
 from docs._tools.ids_table import format_ids_table
 from docs._tools.invariants_table import format_invariants_table
 from docs._tools.log_table import format_monitoring_page
+from docs._tools.markdown_text import fill_generated_parts
 from docs._tools.metrics_page import format_metrics_page
 from docs._tools.modes_page import format_modes_page
 from ipchain.scenario.describing.reference import format_reference
 
 REFERENCE: Final = Path(__file__).resolve().parents[1] / "reference"
-
-_GENERATED_PART: Final = re.compile(r"(?<=<!-- generated -->\n).*(?=<!-- end -->)", re.DOTALL)
-
-
-def _replace_generated_part(name: str, table: str) -> str:
-    """Return a page that is written by hand, with this table between its markers."""
-    before, after = _GENERATED_PART.split((REFERENCE / name).read_text(encoding="utf-8"))
-    return f"{before}\n{table}\n\n{after}"
 
 
 FORMATTERS: Final[Mapping[str, Callable[[], str]]] = {
@@ -32,9 +24,9 @@ FORMATTERS: Final[Mapping[str, Callable[[], str]]] = {
     "../operate/monitoring.md": format_monitoring_page,
     "commands.md": format_commands_page,
     "errors.md": format_errors_page,
-    "files.md": lambda: _replace_generated_part("files.md", format_ids_table()),
+    "files.md": lambda: fill_generated_parts(REFERENCE / "files.md", format_ids_table()),
     "glossary.md": format_glossary_page,
-    "invariants.md": lambda: _replace_generated_part("invariants.md", format_invariants_table()),
+    "invariants.md": lambda: fill_generated_parts(REFERENCE / "invariants.md", format_invariants_table()),
     "metrics.md": format_metrics_page,
     "modes.md": format_modes_page,
     "scenario-format.md": format_reference,

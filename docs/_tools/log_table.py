@@ -1,14 +1,12 @@
-"""Generate the table of log messages in docs/operate/monitoring.md, which is otherwise written by hand."""
+"""Generate the table of log messages in docs/operate/monitoring.md, which is otherwise written."""
 
-import re
 from pathlib import Path
 from typing import Final, get_args
 
-from docs._tools.markdown_text import escape, format_table
+from docs._tools.markdown_text import escape, fill_generated_parts, format_table
 from ipchain.node.log import REASONS, Level
 
 _MONITORING_PAGE: Final = Path(__file__).resolve().parents[1] / "operate" / "monitoring.md"
-_GENERATED_PART: Final = re.compile(r"(?<=<!-- generated -->\n).*(?=<!-- end -->)", re.DOTALL)
 _LINK_BY_REASON: Final = {
     "client-dropped": "office-commands.md#from-python",
     "deposit-damaged": "backup-and-recovery.md#damaged-deposits",
@@ -25,7 +23,7 @@ _LINK_BY_REASON: Final = {
 
 def format_monitoring_page() -> str:
     """Return the page with a current table."""
-    return _GENERATED_PART.sub(f"\n{_format_log_table()}\n\n", _MONITORING_PAGE.read_text(encoding="utf-8"))
+    return fill_generated_parts(_MONITORING_PAGE, _format_log_table())
 
 
 def _format_log_table() -> str:
