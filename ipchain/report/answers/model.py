@@ -12,7 +12,7 @@ from msgspec import Meta, Struct
 from ipchain.foundation.vocabulary import to_name
 from ipchain.report.answers.vote_model import VoteCount
 from ipchain.scenario.sections.steps.ids import is_misnumbered
-from ipchain.sentences.catalogue import ENGLISH, Language, get_template
+from ipchain.sentences.catalogue import ENGLISH, Language, get_template, translate_word
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -29,6 +29,7 @@ _rerun_clause: Final = Section("rerun")
 _verdict_word: Final = Section("must-hold")
 _step_outcome_word: Final = Section("story")
 _VERDICTS: Final = frozenset({"holds", "does-not-hold", "not-tested"})
+_NO_RESULTS: Final = frozenset({"absent", "nothing-to-judge"})
 
 
 class TopicStatement(Struct, frozen=True):
@@ -211,12 +212,16 @@ class OutcomeDifference(Struct, frozen=True, omit_defaults=True):
 
 
 def _name_outcome(kind: str, outcome: str, language: Language) -> str:
-    """Return the word that people read for a stored verdict or outcome of a step.
+    """Return the word that people read for a stored verdict, end of a run, or outcome of a step.
 
     English uses the keywords of a scenario file, and other languages the words of the report. A reason code after a
     step's outcome is kept, and so is a value for which the report has no word.
     """
     word, space, reason = outcome.partition(" ")
+    if outcome in _NO_RESULTS:
+        return _rerun_clause(outcome).text(language)
+    if kind == "ended":
+        return translate_word(language, "ended", outcome)
     if language != ENGLISH and outcome in _VERDICTS:
         return _verdict_word(outcome).text(language)
     if language != ENGLISH and kind == "step" and word in _step_outcome_word:
