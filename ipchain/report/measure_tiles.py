@@ -12,7 +12,10 @@ from msgspec import Meta, Struct
 
 from ipchain.analysis.checkers.expectations.limit import is_within_bounds
 from ipchain.analysis.checkers.verdict import Finding
+from ipchain.analysis.metrics.outcome_metrics import measure_outcome
 from ipchain.analysis.metrics.targets import UNKNOWN_DESTINATION
+from ipchain.foundation.names import OfficeId
+from ipchain.report.answers.figures import get_outcomes
 from ipchain.report.effect_summary import TransactionEffects, summarise_effects
 from ipchain.report.measures import (
     Headline,
@@ -36,6 +39,9 @@ EFFECT_KEYS: Final = {verb: f"effect_{verb}" for verb in OUTCOME_VERBS}
 _CONSENSUS_ORDER: Final = ("time_to_final", "downtime", "leader_changes", "requests", "committed_load", "warm_up")
 _GOVERNANCE_ORDER: Final = ("motions", "rule", "blockers")
 
+_MaxDays = Mapping[tuple[str, str], Fraction | int | None]
+"""The longest time to effect, by verb and office."""
+
 
 class MeasureTile(Struct, frozen=True, kw_only=True):
     """One measure of a run. `ledger` and `key` identify it, also between runs."""
@@ -57,7 +63,7 @@ def build_measure_tiles(run: RunFacts) -> tuple[MeasureTile, ...]:
         tiles += _build_tiles(ledger, "consensus", name, build_consensus_headlines(ledger), _CONSENSUS_ORDER)
 
     if effects := tuple(summarise_effects(run)):
-        tiles += build_effect_tiles(effects, run.scenario, _list_failed_ids(run))
+        tiles += build_effect_tiles(effects, _measure_max_days(run, effects), run.scenario, _list_failed_ids(run))
     else:
         # There is no target to measure, so a limit on effects is not tested, and cannot have failed.
         headline = build_no_effects_headline(run)
@@ -73,8 +79,17 @@ def build_measure_tiles(run: RunFacts) -> tuple[MeasureTile, ...]:
     return tuple(tiles)
 
 
+def _measure_max_days(run: RunFacts, all_effects: Iterable[TransactionEffects]) -> _MaxDays:
+    outcomes = get_outcomes(run.result)
+    return {
+        (effects.verb, office): measure_outcome(outcomes, "days_to_effect", "max", effects.verb, OfficeId(office))[0]
+        for effects in all_effects
+        for office in effects.effective_in
+    }
+
+
 def build_effect_tiles(
-    all_effects: Iterable[TransactionEffects], scenario: Scenario, failed_ids: Sequence[str]
+    all_effects: Iterable[TransactionEffects], max_days: _MaxDays, scenario: Scenario, failed_ids: Sequence[str]
 ) -> Iterator[MeasureTile]:
     """Build a tile for each kind of transaction. `failed_ids` are the ids of the checks that failed."""
     limits = _find_failed_limits(scenario, failed_ids)
@@ -82,29 +97,32 @@ def build_effect_tiles(
         headline = build_effects_headline(effects)
         if scenario.ledger:
             headline = headline.qualify("on-all-ledgers")
-        limit_id = next((name for name, limit in limits.items() if _shows_shortfall(effects, limit)), "")
+        limit_id = next((name for name, limit in limits.items() if _shows_shortfall(effects, max_days, limit)), "")
         yield _build_tile("interoperability", EFFECT_KEYS[effects.verb], "", headline, limit_id)
 
 
-def _shows_shortfall(effects: TransactionEffects, limit: Limit) -> bool:
-    """Return whether these transactions contributed to the failure of a limit: they fall short within its scope."""
+def _shows_shortfall(effects: TransactionEffects, max_days: _MaxDays, limit: Limit) -> bool:
+    """Return whether these transactions contributed to the failure of a limit: they fall short within its scope.
+
+    False for a metric that the tile does not show, such as `holder_requests` or `days_to_effect_or_notice`.
+    """
     undelivered = (UNKNOWN_DESTINATION,) if effects.undelivered else ()
+    days = effects.max_days if limit.at_office is None else max_days.get((effects.verb, limit.at_office))
     offices_by_metric = {
         "effective_share": (*effects.ineffective_in, *effects.unknown_in, *undelivered),
         "unknown_effect_share": effects.unknown_in,
-        "days_to_effect": effects.effective_in if _is_longest_time_out_of_bounds(effects, limit) else (),
+        "days_to_effect": effects.effective_in if _is_out_of_bounds(days, limit) else (),
     }
     offices = offices_by_metric.get(limit.metric, ())
     covers_verb = limit.of in (None, effects.verb)
     return covers_verb and any(limit.at_office in (None, office) for office in offices)
 
 
-def _is_longest_time_out_of_bounds(effects: TransactionEffects, limit: Limit) -> bool:
-    """Return whether the longest time to effect, which is the one that the tile shows, lies outside the limit."""
-    if effects.max_days is None:
+def _is_out_of_bounds(days: Fraction | int | None, limit: Limit) -> bool:
+    if days is None:
         return False
     return not is_within_bounds(
-        Fraction(effects.max_days),
+        Fraction(days),
         limit.low,
         limit.high,
         low_included=limit.low_included,

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 import ipchain
+from ipchain.analysis.checkers.verdict import Finding
 from ipchain.report.document.terminal import TerminalRenderer
 from ipchain.report.measure_tiles import build_measure_tiles
 from ipchain.report.summary import collect_run_inputs, summarise
@@ -146,6 +147,29 @@ def test_a_failed_limit_on_the_time_to_effect_spares_the_dealings_within_it():
     tiles = build_tiles_with(**scenario, expect=[limit])
     assert "31 days" in tiles["effect_license"].label.en
     assert [key for key, tile in tiles.items() if tile.failed_limit] == ["effect_assign"]
+
+
+@pytest.mark.parametrize(
+    ("limit", "keys"),
+    [
+        ({"metric": "days_to_effect", "at_most": "100 days", "at_office": "EM"}, ["effect_license"]),
+        ({"metric": "days_to_effect", "at_most": "100 days", "at_office": "GB"}, ["effect_assign"]),
+        # No tile shows these metrics.
+        ({"metric": "days_to_effect_or_notice", "at_most": "100 days"}, []),
+        ({"metric": "holder_requests", "at_most": 1}, []),
+    ],
+)
+def test_a_failed_limit_marks_only_a_tile_that_is_slow_at_its_office(limit, keys):
+    slow_licence = ("license", {"signed": "2028-02-01", "from": "Cy", "territory": ["EM", "GB"]})
+    sale = {"signed": "2027-12-01", "to": "Cy"}
+    scenario = build_sale(["GB"], ("assign", sale), ("assign", sale | {"at_office": "GB"}), slow_licence)
+    scenario["steps"].insert(-2, {"jump": "200 days"})  # the sale reaches only GB late
+    scenario |= {"parties": ["Ann", "Bob", "Cy"], "expect": [{"id": "in-time", "limit": limit | {"stat": "max"}}]}
+    facts = RunFacts(run(ipchain.load(scenario).value))
+
+    findings = {verdict.id: verdict.finding for verdict in facts.result.verdicts}
+    assert findings["in-time"] is Finding.DOES_NOT_HOLD
+    assert [tile.key for tile in build_measure_tiles(facts) if tile.failed_limit] == keys
 
 
 def test_what_was_not_measured_has_no_number():
