@@ -33,6 +33,17 @@ def test_an_owner_is_named_with_the_country_whose_law_differs(assigned):
     assert "在日本" in answer.zh
 
 
+def test_a_right_in_force_without_an_expiry_date_gets_a_yes():
+    secret = {"right": "nova", "kind": "trade-secret", "at_office": "DE", "owner": "ann"}
+    status = ask(run_steps({"register": secret}), status={"right": "nova", "at_office": "DE"})
+    for language in ("en", "zh"):
+        answer = status.answer.in_language(language)
+        assert pattern("ask.full-in-force-open", language).search(answer)
+        assert answer.lower().startswith(
+            wording("ask.verdict", language, verdict=wording("ask.yes", language), what="")
+        )
+
+
 def test_a_party_keeps_its_spelling_at_the_start_of_a_sentence():
     answer = ask(run_steps(FILING, parties=["ann"]), owner="nova").answer
     assert answer.en.startswith("ann owns NOVA")
