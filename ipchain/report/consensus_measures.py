@@ -46,7 +46,8 @@ class Downtime(Struct, frozen=True, kw_only=True):
     """The downtime of a ledger as a whole.
 
     `longest` is the longest of its `period_count` periods. `is_unfinished` is true if a period had not ended when the
-    run did. `worst_office` is None if no office had any downtime.
+    run did. `worst_office` is None unless the total would hide that office's downtime: the ledger had none, or the
+    office had at least `LONG_WAIT_US` more.
     """
 
     total: Duration
@@ -64,17 +65,6 @@ class Downtime(Struct, frozen=True, kw_only=True):
     def has_several_periods(self) -> bool:
         """Whether the total would mislead if it were read as one outage."""
         return self.period_count > 1
-
-    @property
-    def notable_office(self) -> OfficeDowntime | None:
-        """The worst office, if the ledger's total would hide its downtime; otherwise None.
-
-        That is so if the ledger had no downtime, or if the office had at least `LONG_WAIT_US` more.
-        """
-        if self.worst_office is None or not self.total.time_us:
-            return self.worst_office
-        excess_us = self.worst_office.time_us - self.total.time_us
-        return self.worst_office if excess_us >= LONG_WAIT_US else None
 
 
 class LoadRates(Struct, frozen=True):
@@ -130,10 +120,12 @@ def measure_downtime(metric: Measurement | Measured, offices: Iterable[str]) -> 
     """Read the metric `downtime` of a ledger with these offices. Of equally bad offices, the first by code is worst."""
     by_office = (OfficeDowntime(office, int(metric.detail.get(office, 0))) for office in sorted(offices))
     worst_office = max(by_office, key=attrgetter("time_us"))
+    total = read_duration(metric, "total")
+    min_excess_us = LONG_WAIT_US if total.time_us else 1
     return Downtime(
-        total=read_duration(metric, "total"),
+        total=total,
         longest=read_duration(metric, "max"),
         period_count=metric.samples,
         is_unfinished=bool(metric.unfinished),
-        worst_office=worst_office if worst_office.time_us else None,
+        worst_office=worst_office if worst_office.time_us - total.time_us >= min_excess_us else None,
     )

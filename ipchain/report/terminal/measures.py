@@ -118,12 +118,16 @@ def _format_ledger_values(summary: Summary, language: Language) -> Iterator[_Led
 
 
 def _format_downtime(downtime: Downtime, language: Language) -> _Value:
+    worst = downtime.worst_office
     if downtime.is_unknown:
         caveat = _say("note-nothing-served" if downtime.is_unfinished else "note-no-request")
+        if worst:
+            time = format_wait(worst.time_us, language)
+            caveat = _say("note-with-worst-office", note=caveat, office=worst.office, time=time)
         return _Value(_say("unknown").text(language), tone="doubt", caveat=caveat)
 
     value = _format_duration(downtime.total, language)
-    if worst := downtime.notable_office:
+    if worst:
         time = format_wait(worst.time_us, language)
         return value._replace(caveat=_say("note-worst-office", office=worst.office, time=time))
     if downtime.has_several_periods:

@@ -10,12 +10,14 @@ import pytest
 from msgspec.structs import replace
 
 import ipchain
+from ipchain.analysis.metrics.ordinary_latency import LONG_WAIT_US
 from ipchain.consensus.catalogue import MODELS
 from ipchain.foundation.trace import BlockCommitted, Sent, journal
 from ipchain.identity.keys import fingerprint
 from ipchain.identity.purposes import KeyRole
 from ipchain.report.document.terminal import TerminalRenderer, count_columns
 from ipchain.report.effect_summary import TransactionEffects
+from ipchain.report.markdown import format_run_markdown
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.report.terminal.measures import format_measures
 from ipchain.report.terminal.nodes import format_nodes
@@ -214,6 +216,24 @@ def test_downtime_is_the_ledgers_and_the_worst_office_has_a_note():
     text = print_measures(change_metric(summary(), "downtime", stats={"total": 0}, detail={"RU": 25_000_000}))
     assert "0 s [1]" in text
     assert f"[1] {wording('run-measures.note-worst-office', office='RU', time='25.0 s')}" in text
+
+
+def test_the_worst_office_is_named_although_the_ledgers_downtime_is_unknown():
+    changes = {"stats": {"total": 0}, "lower_bounds": ("total",), "detail": {"RU": 25_000_000}}
+    text = " ".join(print_measures(change_metric(summary(), "downtime", **changes)).split())
+    assert "unknown [1]" in text
+    note = wording("run-measures.note-no-request")
+    assert f"[1] {wording('run-measures.note-with-worst-office', note=note, office='RU', time='25.0 s')}" in text
+
+
+@pytest.mark.parametrize(
+    ("ledger_us", "office_us", "is_named"),
+    [(0, 1, True), (LONG_WAIT_US, 2 * LONG_WAIT_US - 1, False), (LONG_WAIT_US, 2 * LONG_WAIT_US, True)],
+)
+def test_the_terminal_and_markdown_name_the_worst_office_alike(ledger_us, office_us, is_named):
+    run_summary = change_metric(summary(), "downtime", stats={"total": ledger_us}, detail={"RU": office_us})
+    assert ("Worst office: RU" in print_measures(run_summary)) == is_named
+    assert ("worst office: RU" in format_run_markdown(run_summary, "x")) == is_named
 
 
 def test_downtime_that_nothing_observed_is_not_zero():
