@@ -255,14 +255,13 @@ def name_setting(path: str, written_settings: Mapping[str, str]) -> str:
 def label_setting(path: str, written_settings: Mapping[str, str], varied_paths: Iterable[str]) -> str:
     """Name a varied setting in a label. That of a fault is shortened: `delay`, `lose.share`, `outage.at`.
 
+    A label consists of the file's keys, so it is the same in every language, and `--where` accepts it.
     The fault keeps its id if the key would not say what it belongs to, or if several faults vary.
     """
     name = name_setting(path, written_settings)
     varied_faults = {other.split(".")[1] for other in varied_paths if other.startswith("faults.")}
     match name.split("."):
-        case ["faults", _, "byzantine", "office" | "offices" as key] if len(varied_faults) == 1:
-            return f"Byzantine {key}"
-        case ["faults", _, "byzantine", key] if len(varied_faults) == 1:
+        case ["faults", _, "byzantine", key] if len(varied_faults) == 1 and key not in {"office", "offices"}:
             return key
         case ["faults", _, kind, key] if len(varied_faults) == 1:
             return f"{kind}.{key}"

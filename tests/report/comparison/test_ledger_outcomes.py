@@ -161,7 +161,7 @@ def test_the_estimate_of_a_comparison_counts_the_start_of_the_program_once():
     ("path", "other", "label"),
     [
         ("faults.attack.byzantine.delay", "network.loss", "delay"),
-        ("faults.attack.byzantine.offices", "offices", "Byzantine offices"),
+        ("faults.attack.byzantine.offices", "offices", "byzantine.offices"),
         ("faults.attack.byzantine.delay", "faults.outage.at", "attack.byzantine.delay"),
         ("faults.outage.at", "offices", "outage.at"),
         ("faults.0.at", "offices", "faults.0.at"),
