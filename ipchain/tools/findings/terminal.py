@@ -5,6 +5,7 @@ from typing import Final
 
 import msgspec
 
+from ipchain.foundation.vocabulary import to_name
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import BLANK, count_columns, pad_right
 from ipchain.report.page.words import Localizer
@@ -83,12 +84,13 @@ def _add_label(words: Localizer, key: str, text: str) -> Paragraph:
 
 
 def _describe_values(finding: Finding) -> Iterator[Paragraph]:
-    """Yield the commands, and below them the values that their runs produce, in the notation of the findings file."""
+    """Yield the commands, and below them the values that their runs produce, each with its definition in the file."""
     for runs in finding.runs:
         yield from (Paragraph(f"{INDENT}$ {command}") for command in list_commands(runs))
         for name, value in runs.values.items():
             fields = msgspec.json.decode(msgspec.json.encode(value)).items()
             definition = {key: "true" if setting is True else setting for key, setting in fields if key != "is"}
-            yield Paragraph(f"{INDENT * 2}{name} = {value.stated}   {format_inline_yaml(definition)}", "faint")
+            stated = to_name("way for a step to end", value.stated) if value.step else value.stated
+            yield Paragraph(f"{INDENT * 2}{name} = {stated}   {format_inline_yaml(definition)}", "faint")
     for name, ratio in finding.ratios.items():
         yield Paragraph(f"{INDENT}{name} = {ratio.stated}   {ratio.of} / {ratio.to}", "faint")

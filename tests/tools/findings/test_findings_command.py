@@ -54,6 +54,13 @@ def test_a_claim_that_fails_in_a_variation_exits_with_1_and_names_the_run(tmp_pa
     assert "--set consensus.protocol=pbft --seed 1001" in done.err
 
 
+@pytest.mark.slow
+def test_the_outcome_of_a_step_is_printed_by_its_name(tmp_path):
+    output = ipchain("findings", "14", cwd=tmp_path).out
+    assert "japan_after_cnipa = committed " in output
+    assert " = final " not in output
+
+
 @pytest.mark.broad
 def test_a_printed_command_gives_the_printed_value(tmp_path):
     lines = [line.strip() for line in ipchain("findings", "outdated-answers", cwd=tmp_path).out.splitlines()]
