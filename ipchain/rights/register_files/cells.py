@@ -62,6 +62,7 @@ _POSSIBLE_CLASS: Final = re.compile(
 """A number among goods that stands where a class could: at the start of a phrase, before a colon, or at the end."""
 _CLASS_REFERENCE: Final = re.compile(r"\b(?:in|of) class(?:es)? \d++(?:(?:,| and| or| to) \d++)*+(?! ?:)")
 """As in `retail of goods in class 25`."""
+_SEPARATE_NUMBER: Final = re.compile(r"(?<!\S)\d\d?(?!\S)")
 _YES: Final = frozenset(
     {"1", "1 0", "true", "t", "yes", "y", "x", "oui", "vrai", "ja", "wahr", "si", "да", "истина", "是"}
 )
@@ -235,6 +236,14 @@ def parse_nice_classes(text: str, *, is_padded: bool = False) -> tuple[int, ...]
             raise InvalidField("classes", value, "Nice classes go from 1 to 45", "correct the class")
         classes.update(map(int, numbers))
     return tuple(sorted(classes))
+
+
+@lru_cache(maxsize=4096)
+def has_number_among_goods(text: str, classes: tuple[int, ...]) -> bool:
+    """Return whether a cell that gave these classes has a number that could be another: `9: software 35 hosting`."""
+    normalised = _CLASS_REFERENCE.sub("", normalize("NFKC", text).casefold())
+    numbers = map(int, _SEPARATE_NUMBER.findall(normalised))
+    return any(1 <= number <= 45 and number not in classes for number in numbers)
 
 
 def _find_classes_with_goods(text: str, normalised: str) -> list[str]:

@@ -46,6 +46,7 @@ from ipchain.rights.register_files.records import (
     DAMAGED_REGISTRATION_NOTE,
     EQUAL_SHARES_NOTE,
     NO_EXPIRY_NOTE,
+    NUMBER_AMONG_GOODS_NOTE,
     STATES,
     ColumnUsage,
     DuplicateRecord,
@@ -348,7 +349,7 @@ class _RowReader:
             expires=dates["expires"],
             owners=owners,
             country=cells.parse_country(unescape_characters(strip_text_mark(fields.get("country", "")))),
-            classes=cells.parse_nice_classes(fields.get("classes", "")) if kind is Kind.TRADE_MARK else (),
+            classes=self._read_classes(fields.get("classes", "")) if kind is Kind.TRADE_MARK else (),
             territory=cells.parse_offices("territory", fields.get("territory", "")),
             licences=licences,
             priorities=priorities,
@@ -420,6 +421,12 @@ class _RowReader:
         if cells.is_spreadsheet_damage(cell):
             self.notes[DAMAGED_REGISTRATION_NOTE] = None
         return unescape_characters(read_registration_number(fields))
+
+    def _read_classes(self, text: str) -> tuple[int, ...]:
+        classes = cells.parse_nice_classes(text)
+        if cells.has_number_among_goods(text, classes):
+            self.notes[NUMBER_AMONG_GOODS_NOTE] = None
+        return classes
 
     def _read_owners(self, cell: str) -> Names:
         names = [] if cells.is_placeholder("owner", cell) else split_names(_check_text_cell("owner", cell))

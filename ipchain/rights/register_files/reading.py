@@ -44,6 +44,7 @@ from ipchain.rights.register_files.records import (
     EQUAL_SHARES_NOTE,
     NO_EXPIRY_NOTE,
     NO_STATE,
+    NUMBER_AMONG_GOODS_NOTE,
     OLD_READING_NOTE,
     VALUE_SEPARATOR,
     ColumnUsage,
@@ -977,7 +978,10 @@ class _RecordReader:
         for _, part in parts:
             if "classes" in part and _cached_normalise(part.get("class_system", "nice")) in _NICE:
                 text = _US_CLASSES.sub("", part["classes"]) if is_us_register else part["classes"]
-                class_lists.append(cells.parse_nice_classes(text, is_padded=self._has_padded_classes))
+                classes = cells.parse_nice_classes(text, is_padded=self._has_padded_classes)
+                if cells.has_number_among_goods(text, classes):
+                    self._note(NUMBER_AMONG_GOODS_NOTE)
+                class_lists.append(classes)
         if len(class_lists) == 1:
             return class_lists[0]
         return tuple(sorted(set().union(*class_lists)))

@@ -103,6 +103,9 @@ OLD_READING_NOTE: Final = (
 )
 
 EQUAL_SHARES_NOTE: Final = "co-owners get equal shares"
+NUMBER_AMONG_GOODS_NOTE: Final = (
+    "a number among the goods is not read as a class; write each class like '9: software; 35: advertising'"
+)
 NO_EXPIRY_NOTE: Final = "a right in force without an expiry date is assumed to have been renewed to date"
 DAMAGED_REGISTRATION_NOTE: Final = "a spreadsheet has corrupted registration numbers; export this column as text"
 _MAX_ASSUMPTIONS: Final = 100

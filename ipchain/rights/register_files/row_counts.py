@@ -9,7 +9,7 @@ from typing import Final
 
 from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import truncate
-from ipchain.rights.register_files.records import RegisterSheet, RowCounts, Skipped
+from ipchain.rights.register_files.records import NUMBER_AMONG_GOODS_NOTE, RegisterSheet, RowCounts, Skipped
 
 _MAX_LISTED: Final = 10
 _LOSS_PREFIX: Final = "skipped ({reason}): "
@@ -51,6 +51,8 @@ def describe_possible_losses(skipped: Iterable[Skipped]) -> Iterator[str]:
 
 def is_tolerated_loss(note: str) -> bool:
     """Return whether a note names a loss that `--strict` accepts. A stored run has only the text of its notes."""
+    if note == NUMBER_AMONG_GOODS_NOTE:
+        return True
     return any(note.startswith(_LOSS_PREFIX.format(reason=reason)) for reason in _TOLERATED_REASONS)
 
 

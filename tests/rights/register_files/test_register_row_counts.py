@@ -219,6 +219,41 @@ def test_a_class_among_goods_is_read_or_the_cell_refused(text, classes):
     assert [refusal.field for refusal in result.refused] == ([] if classes else ["classes"])
 
 
+@pytest.mark.parametrize("is_plain", [False, True])
+@pytest.mark.parametrize(
+    ("text", "is_noted"),
+    [
+        ("9: software 35 advertising", True),
+        ("9: batteries of 12 volts", True),
+        ("9: software; 35: advertising", False),
+        ("9 35", False),
+        ("9: cases for goods in class 25, batteries of 9 volts or 230 volts", False),
+        ("9: lamps, 3D printers, MP3 players, 24-hour clocks, vitamin B12, cables of 2.5 mm", False),
+    ],
+)
+def test_a_number_that_is_taken_for_goods_is_noted(text, is_noted, is_plain):
+    content = f'number,kind,status,filed,owner,classes\n1,trade-mark,examination,2026-01-05,A,"{text}"'
+    result = reading.read_register(
+        (("marks.csv", content.encode()),), Hints(), LAW, TODAY, office="", is_plain=is_plain
+    )
+    assert result.imported[0].classes[0] == 9
+    assert any("among the goods" in note for note in result.notes) == is_noted
+
+
+@pytest.mark.slow
+def test_the_note_on_a_number_among_goods_does_not_fail_strict(tmp_path):
+    (tmp_path / "marks.csv").write_text(
+        "number,kind,status,filed,owner,classes\n1,trade-mark,examination,2025-12-05,A,9: software 35 advertising"
+    )
+    assert "among the goods" in ipchain("import", "marks.csv", "--office", "EM", cwd=tmp_path).all
+
+    (tmp_path / "s.yaml").write_text("ipchain: 1\noffices: [EM, GB, DE, FR]\nholdings: {EM: marks.csv}\n")
+    check = ipchain("check", "s.yaml", "--strict", cwd=tmp_path)
+    assert check.code == 0
+    assert "W633" in check.all
+    assert "among the goods" in check.all
+
+
 @pytest.mark.parametrize(
     ("text", "codes"), [("NA", ("NA",)), ("DE; NA", ("DE", "NA")), ("N/A", ()), ("DE; -", ("DE",))]
 )
