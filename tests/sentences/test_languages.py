@@ -38,6 +38,7 @@ from ipchain.scenario.sections.guarantee_words import (
     GUARANTEE_DESCRIPTIONS,
 )
 from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
+from ipchain.scenario.sections.top_level import HEADER
 from ipchain.sentences.catalogue import LANGUAGES, load_catalogue, load_section, read_language_text, translate_word
 from ipchain.sentences.clauses import describe_reason_code
 from ipchain.sentences.models import describe_fault_tolerance
@@ -112,6 +113,11 @@ def test_the_terminal_section_has_exactly_the_keys_that_the_code_uses():
         for name in names:
             asked.update(re.findall(rf'\b{name}\(\s*"([\w-]+)"', source))
     assert asked == set(load_section("en", "terminal"))
+
+
+def test_the_key_language_says_which_languages_have_reports():
+    (key,) = (key for key in HEADER if key.name == "language")
+    assert tuple(re.findall(r"'(\w\w)'", key.meaning)) == LANGUAGES
 
 
 def test_a_key_that_english_lacks_is_a_bug():
