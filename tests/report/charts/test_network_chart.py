@@ -208,8 +208,8 @@ def test_rotating_leaders_have_no_labels_and_a_diamond_only_after_a_timeout():
 
 @pytest.mark.broad
 def test_too_many_periods_are_merged_and_say_so(monkeypatch):
+    result, summary, _ = run_case("rotation")  # before the patch, because other tests share the cached case
     monkeypatch.setattr(network, "MAX_PERIODS", 5)
-    result, summary, _ = run_case("rotation")
     chart = Chart(render_network_view(collect_run_data(result, summary), "en"), result.ended_at_us)
     for lane in chart.lanes.values():
         assert len(find_all(lane, "leader")) <= 5
