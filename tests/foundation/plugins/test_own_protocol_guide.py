@@ -28,7 +28,7 @@ def test_the_guide_shows_the_whole_protocol_in_under_100_lines_and_nothing_else(
 
 
 @pytest.mark.broad
-def test_the_commands_find_the_fault_mend_it_compare_fuzz_and_play_over_mqtt(tmp_path, monkeypatch):
+def test_the_commands_find_the_fault_fix_it_compare_fuzz_and_run_over_mqtt(tmp_path, monkeypatch):
     # A run that is 0.1 s late leaves its checks untested, and exits with 3. Here they must hold however late it is.
     monkeypatch.setattr("ipchain.simulator.live.lateness.MIN_ALLOWED_LATENESS_US", DAY)
     lines = re.findall(r"^ipchain (.*?) +# exit (\d)$", "".join(blocks("sh")), re.MULTILINE)
@@ -38,7 +38,8 @@ def test_the_commands_find_the_fault_mend_it_compare_fuzz_and_play_over_mqtt(tmp
         code, said = command(f"{line} --jobs 1", example_in(tmp_path))
         assert code == int(expected), f"{line}\n{said}"
         told += said
-    assert all(block.strip() in told for block in blocks("text"))
+    unwrapped = " ".join(told.split())  # the guide shows a narrower terminal
+    assert [block for block in blocks("text") if " ".join(block.split()) not in unwrapped] == []
     assert re.search(r"steps \d+ -> 1, faults \d+ -> 1", told)
     assert "live over mqtt" in told
 
