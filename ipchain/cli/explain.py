@@ -18,6 +18,7 @@ from ipchain.scenario.describing.writer import dump_editable_yaml
 from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.files import SUFFIX, list_shipped_scenarios
 from ipchain.scenario.loader import load
+from ipchain.sentences.glossary import find_meanings
 from ipchain.sentences.visible_text import escape_controls
 
 
@@ -46,7 +47,11 @@ def explain(
 
 def explain_topic(topic: str) -> str:
     """Explain an office, a keyword or an error code. Raises UsageError for anything else."""
-    return _describe_office(topic) or explanations.explain(topic)
+    office = _describe_office(topic)
+    if not office:
+        return explanations.explain(topic)
+    # An office's name can be a glossary term too, such as "International Bureau".
+    return "\n\n".join((office, *map(explanations.format_glossary_sense, find_meanings(topic))))
 
 
 def _resolve_local_scenario(topic: str) -> str:

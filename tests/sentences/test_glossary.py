@@ -5,8 +5,10 @@ import re
 import pytest
 from msgspec.structs import asdict
 
+from ipchain.cli.explain import explain_topic
 from ipchain.errors import UsageError
 from ipchain.scenario.describing.explain import explain
+from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.sentences.catalogue import LANGUAGES, load_section
 from ipchain.sentences.glossary import find_meanings, load_glossary
 
@@ -40,7 +42,21 @@ def test_rows_stand_in_the_order_of_the_alphabet():
 @pytest.mark.slow
 def test_explain_knows_every_row():
     for row in rows():
-        assert f"{row['term']}  (glossary: {row['area']})\n  " in explain(row["term"])
+        assert f"{row['term']}  (glossary: {row['area']})\n  {row['meaning']}" in explain_topic(row["term"])
+
+
+def test_no_shipped_scenario_hides_a_term_from_explain():
+    names = {name.rpartition("/")[2] for name, _ in list_shipped_scenarios(with_large=True)}
+
+    assert names.isdisjoint(row.term for row in load_glossary())
+
+
+@pytest.mark.parametrize(
+    ("word", "meaning_count"),
+    [("held", 1), ("parked", 1), ("skipped", 1), ("title", 2), ("lag", 2), ("live", 2), ("transaction", 3)],
+)
+def test_a_word_of_the_manual_is_explained_in_each_of_its_senses(word, meaning_count):
+    assert explain_topic(word).count("(glossary: ") == meaning_count
 
 
 @pytest.mark.parametrize(

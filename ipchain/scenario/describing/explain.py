@@ -225,7 +225,7 @@ def explain_word(word: str) -> str:
 
     paragraphs = [_format_entry(entry.name or keyword, entry) for entry in entries]
     paragraphs += [_format_entry(keyword, WordEntry("reason", meaning)) for meaning in refusals]
-    paragraphs += map(_format_glossary_sense, glossary_senses)
+    paragraphs += map(format_glossary_sense, glossary_senses)
     if keyword == ASSUME.name:
         paragraphs.append(f"'ipchain explain \"{ALL_FACTS_TOPIC}\"' lists the facts that can be assumed. For example:")
         paragraphs.append(_format_entry(_EXAMPLE_FACT, describe_fact(_EXAMPLE_FACT)))
@@ -242,7 +242,8 @@ def _drop_repetitions(entries: Iterable[WordEntry]) -> tuple[WordEntry, ...]:
     return tuple(distinct_entries)
 
 
-def _format_glossary_sense(sense: GlossaryEntry) -> str:
+def format_glossary_sense(sense: GlossaryEntry) -> str:
+    """Format one meaning of a glossary term, under the term and its area."""
     return f"{sense.term}  (glossary: {sense.area})\n  {_punctuate(sense.meaning)}"
 
 
