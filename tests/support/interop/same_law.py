@@ -53,6 +53,7 @@ PAUSE_S = 6
 LEGITIMATE = {
     "title": "a change of the title on a ledger without it",
     "unknown": "an act on a ledger that never got the right",
+    "division": "a dealing that does not name its division, which is only found for it on one ledger",
 }
 
 
@@ -305,12 +306,14 @@ def outcome(facts, step):
 
 def twin(story, steps, got, seat, legitimate):
     """The same steps for one ledger."""
-    title, origin = {}, {}
+    title, origin, buyers_of_divisions = {}, {}, set()
     for name, verb, act in steps:
         came_of_it, right = outcome(got, name), act.get("right") if verb != "jump" else None
         ledger = seat[act["at_office"]] if right else None
         if came_of_it == "title-elsewhere" and verb in {"assign", "move", "decide"} and ledger != title[right]:
             legitimate[LEGITIMATE["title"]] += 1
+        elif came_of_it in {"not-owner", "no-part-here"} and (right, act.get("from")) in buyers_of_divisions:
+            legitimate[LEGITIMATE["division"]] += 1
         elif verb == "recognise":
             if got.requests.get_step_outcome(act["entry_of"]) == "final":
                 yield name, "license", story[int(name[1:])][1]
@@ -320,6 +323,8 @@ def twin(story, steps, got, seat, legitimate):
         else:
             if verb == "register":
                 title[right], origin[right] = ledger, act["at_office"]
+            if verb == "assign" and came_of_it == "final" and act.keys() & {"part_of", "territory"}:
+                buyers_of_divisions.add((right, act["to"]))
             yield name, verb, act
 
 
