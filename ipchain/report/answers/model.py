@@ -68,7 +68,7 @@ class LawQuestion(Struct, frozen=True, kw_only=True):
     is_open: Annotated[bool, Meta(description="true if the replies are examples, as for a period or an amount")]
 
 
-Caveat = Literal["assumed", "date-assumed", "inferred", "unverified", "unmodelled", "forked"]
+Caveat = Literal["assumed", "unsourced", "date-assumed", "inferred", "unverified", "unmodelled", "forked"]
 """What limits a value.
 
 `assumed` is about the law, and `date-assumed` about the day of a recordal. A `forked` value follows one of several

@@ -100,8 +100,10 @@ def explain_rule(grounds: Grounds, *, is_of_act: bool, other_grounds: Sequence[G
     confidences = {fact.confidence for used in (grounds, *other_grounds) for fact in used.stated_facts}
 
     caveats: list[Caveat] = []
-    if Confidence.ASSUMED in confidences or Tag.WITHOUT_SOURCE in get_tags(citation):
+    if Confidence.ASSUMED in confidences:
         caveats.append("assumed")
+    elif Tag.WITHOUT_SOURCE in get_tags(citation):
+        caveats.append("unsourced")
     if is_inferred(citation):
         caveats.append("inferred")
     if Confidence.UNVERIFIED in confidences:
