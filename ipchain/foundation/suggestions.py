@@ -317,14 +317,18 @@ def describe_candidates(word: str, meanings: Mapping[str, str], scope: str) -> t
     `meanings` has the meaning of each known keyword. The result is empty if one of them is a safe guess.
     """
     if candidates := list_meanings(word, meanings):
-        return tuple(f"'{to_name(scope, candidate)}': {meanings[candidate]}." for candidate in candidates)
+        return tuple(_describe_keyword(candidate, meanings, scope) for candidate in candidates)
     if find_nearest_word(word, meanings, scope):
         return ()
     related = list_related_keywords(word, meanings, scope)
     if not related:
         return ()
-    descriptions = [f"'{to_name(scope, keyword)}': {meanings[keyword]}." for keyword in related[:3]]
+    descriptions = [_describe_keyword(keyword, meanings, scope) for keyword in related[:3]]
     return (f"Related: {', '.join(to_name(scope, keyword) for keyword in related)}.", *descriptions)
+
+
+def _describe_keyword(keyword: str, meanings: Mapping[str, str], scope: str) -> str:
+    return f"'{to_name(scope, keyword)}': {meanings[keyword].removesuffix('.')}."
 
 
 def list_related_keywords(word: str, known: Collection[str], scope: str) -> list[str]:
