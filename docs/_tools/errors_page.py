@@ -32,7 +32,7 @@ _EXIT_CODES_NOTE: Final = """
 A real node also exits with 74 if its disk fails.
 
 A run fails if its protocol breaks a promise, and only [required checks](verdicts.md#the-verdict-of-a-run) decide that.
-Raft promises nothing against a Byzantine office, for example, so a fork under it can fail `agreement` and exit 0.
+Raft promises nothing against a Byzantine office, for example, so a fork by one can fail `agreement` and exit 0.
 Unless an expectation decides otherwise, a run exits as follows:
 """
 _EXIT_CODES_OF_RUNS: Final = (
@@ -50,10 +50,10 @@ _EXIT_CODES_OF_RUNS: Final = (
     ("Requests execute out of order, or a formal refusal has no cause", "1"),
     ("A backlog in blocks that are full, by entries or by bytes", "0"),
     ("No quorum; a lasting dead link at the leader; heavy loss", "0, liveness not tested"),
-    (
-        "A standstill under [overload](invariants.md#excuses), beside a fault",
-        "0, liveness not tested; 3 if the fault removes a validator",
-    ),
+    ("A standstill under [overload](invariants.md#excuses), while no fault is active", "1"),
+    ("The same during delay, loss or another fault that only disturbs the quorum", "0, liveness not tested"),
+    ("The same during any other fault, such as a crash", "3"),
+    ("No expectation, and `built_in: off`", "3"),
     ("A checker gives up, as `register-rules` does at a change of law", "0, that invariant not tested"),
 )
 _RUNS_NOTE: Final = """
@@ -61,7 +61,7 @@ The [verdict line](verdicts.md#the-verdict-line) counts what was not tested.
 Beyond the fault model, a ledger's built-in invariants are optional, so one unrelated expectation lets a fork exit 0.
 To require an invariant in every case, name it, as in `expect: [agreement, liveness]`.
 An optional deadline on liveness leaves the built-in check in place.
-A fork also exits 0 if `violates: agreement` expects it, or under `built_in: off` if no expectation forbids it.
+A fork also exits 0 if `violates: agreement` expects it, or under `built_in: off` if all expectations hold.
 """
 _REASONS_INTRODUCTION: Final = """
 ## Reason codes

@@ -41,7 +41,8 @@ In Python, the same value is `result.metrics["commit_latency"].median`.
 - A request's time counts from when it was due. Steps and background load count alike; `certify`, `verify` and `query`
   do not count.
 - A step that is refused without an entry, such as a forgery under a revoked key, is decided at its refusal.
-- An entry has taken effect even if it awaits a further decision (`pending`).
+- An entry has taken effect even if it awaits a further decision, as a challenge does.
+  Its outcome is then `pending`, but the [account of requests](#the-account-of-requests) counts it as committed.
 - An entry that an office wrote before a crash, but did not report, counts when the office is up again.
 - An office leads until it steps down, stops, pauses or halts, or until another is chosen for a later round.
   A leader that is cut off leads until it notices.
@@ -58,6 +59,7 @@ In Python, the same value is `result.metrics["commit_latency"].median`.
 ## The idle tail
 
 Without `duration`, a run goes on for two minutes after its last written time, so that its checks can be decided.
+That is the latest time in the file, such as a step's `at`, the end of a fault or a load's `until`.
 Nobody chose that time, so it decides no rate or cost: these metrics end with the last second that has activity.
 
 EXCLUDING_METRICS
@@ -73,7 +75,7 @@ The whole run counts if:
 - a request still waits at the end, at an office that is running;
 - the run has no request, or the warm-up covers all its activity.
 
-A resolved file writes out the default duration, and therefore also `idle_tail: no`.
+A run's `scenario.resolved.yaml` writes out the default duration, and therefore also `idle_tail: no`.
 The window of a `limit` ends at the idle tail too, unless it begins after the last request or would have no value.
 Such a limit asks about the idle time itself, so its window lasts until the run ends.
 
@@ -298,7 +300,8 @@ _NOTES: Final = {
     "decision_time": "A refused motion gives no sample.",
     "overtaken_by": "Refused requests count too. Filters select the overtaken requests; any request can overtake them. "
     "The branches of a fork are merged by height.",
-    "days_to_effect": "A limit on it can hold although some jurisdictions have no effect; its verdict names them.",
+    "days_to_effect": "A limit on it can hold although some jurisdictions have no effect; its verdict names them. "
+    "If none has any, the limit is NOT TESTED.",
     "divergence": "It does not compare owners or licences; `disagreement_time` does.",
 }
 """Edge cases that the definitions, which reports also print, leave out."""
