@@ -5,6 +5,7 @@ DPMA records no non-exclusive licence of a patent, which binds all the same (Pat
 
 import pytest
 
+import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
@@ -169,3 +170,13 @@ def test_a_refused_sublicence_owes_as_long_as_a_recorded_one_would(territory, te
 def test_a_refused_licence_loses_its_effect_when_it_ends_at_the_office_that_recorded_it():
     grant = licence("DE").replace("{at:", "{id: grant, at:")
     check("", [grant, licence("GB"), end("GB")], 2000, "  - legal_effect: {of: grant, not_in: [DE]}")
+
+
+@pytest.mark.parametrize("mode", ["", "registers: separate", "law: 2027-05"])
+def test_a_refused_licence_ends_with_its_term_where_it_bound_only_its_parties(mode):
+    grant = licence("DE").replace("{at:", "{id: grant, at:").replace("royalty:", "term: 1 year, royalty:")
+    text = STORY.format(mode=mode, steps=grant, debt=0).partition("expect:")[0]
+
+    effects = ipchain.run(ipchain.load_text(text)).ask("legal_effect", "grant").value
+
+    assert effects["GB"] == "ended"
