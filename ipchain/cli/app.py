@@ -150,7 +150,7 @@ VERBS: Final = (
         "ipchain.tools.search.exploration.command:explore",
         "Protocol testing",
         "Model-check a protocol: try every order of events among a few offices.",
-        "Exit codes: 0 no violation, 1 a violation, 2 wrong usage, 3 a saved schedule no longer applies.",
+        "Exit codes: 0 no violation, 1 a violation, 2 wrong usage, 3 nothing committed or an outdated schedule.",
     ),
     CliCommand(
         "validate",

@@ -102,7 +102,7 @@ def _print_comparison_plan(comparison: PlannedComparison) -> None:
         plan = msgspec.structs.replace(plan, warm_up_us=choose_warm_up(load_all_cells(scenario, allow_large=True)))
     for line in describe_comparison(plan, scenario.plugins):
         print(escape_controls(f"  {line}"))
-    print(f"  now: {len(comparison.cells)} cells, {len(comparison.seeds)} seeds")
+    print(f"  now: {format_count(len(comparison.cells), 'cell')}, {format_count(len(comparison.seeds), 'seed')}")
     _print_timeline(scenario)
 
 

@@ -262,6 +262,12 @@ def test_a_dry_run_tells_cells_and_seeds(here):
     assert (row["cells"], row["seeds"], row["baseline"]) == (["near", "far"], [1, 2, 3], "near")
 
 
+@pytest.mark.slow
+def test_a_dry_run_counts_one_cell_and_seed_in_the_singular(here):
+    said = run(here, "compared.ipchain.yaml", "--dry-run", "--where", "network=far", "--seeds", "2-2")
+    assert "now: 1 cell, 1 seed\n" in said.out
+
+
 # ---- single runs that are kept --------------------------------------------------------------------
 
 

@@ -35,7 +35,8 @@ def explore(
     /,
     *,
     offices: Annotated[
-        int | None, flag("--offices", help="The number of offices. Default: the protocol's minimum.", whole=True)
+        int | None,
+        flag("--offices", help="The number of offices. Default: 3, or the protocol's minimum if higher.", whole=True),
     ] = None,
     surprises: Annotated[
         int,

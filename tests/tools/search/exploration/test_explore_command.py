@@ -30,6 +30,11 @@ def test_a_search_cut_short_says_so(capsys):
 
 
 @pytest.mark.slow
+def test_a_search_without_a_commit_is_not_tested():
+    assert main(["explore", "raft", "--max-deviations", "0", "--max-timeouts", "0"]) == 3
+
+
+@pytest.mark.slow
 def test_a_broken_rule_is_told_saved_and_lived_again(tmp_path, capsys, monkeypatch):
     story = tmp_path / "story.json"
     with monkeypatch.context() as planted:
