@@ -201,6 +201,9 @@ def _govern(office: str, data_folder: Path, act_on_motion: Callable[[ControlClie
             async with asyncio.timeout(TIMEOUT_S):
                 name = await act_on_motion(client)
             governance = await _wait_for_epoch(client)
+            if office not in governance.members and not governance.blocks_to_epoch:
+                async with asyncio.timeout(TIMEOUT_S):
+                    await _wait_for_a_member(client)
 
         info = _find_motion(governance, name)
         lines = [*_describe_motion(info), *_describe_offices(governance)]
@@ -235,6 +238,19 @@ async def _wait_for_epoch(client: ControlClient) -> GovernanceReply:
             deadline = time.monotonic() + TIMEOUT_S
         if not blocks_left or time.monotonic() > deadline:
             return governance
+        await asyncio.sleep(_POLL_S)
+
+
+async def _wait_for_a_member(client: ControlClient) -> None:
+    """Wait until a member has all blocks of this office, which has just been expelled.
+
+    The office can decide its last blocks before it has sent its own votes on them, and the members may need these.
+    """
+    own_height = (await client.standing()).height
+    while True:
+        heights = [member.height for member in (await client.members()).members if member.height is not None]
+        if not heights or max(heights) >= own_height:
+            return
         await asyncio.sleep(_POLL_S)
 
 
