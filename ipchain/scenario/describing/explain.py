@@ -8,6 +8,7 @@
 The text is generated from the scenario and the vocabulary, and is never stored or translated.
 """
 
+import string
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from fractions import Fraction
@@ -203,7 +204,9 @@ def explain_word(word: str) -> str:
     entries = _drop_repetitions(find_entries(keyword))
     glossary_terms = dict.fromkeys((*(entry.name for entry in entries), word))
     glossary_senses = dict.fromkeys(sense for term in glossary_terms for sense in find_meanings(term))
-    if alarm := load_alarm_entries().get(keyword):
+    alarms = load_alarm_entries()
+    unnumbered_keyword = keyword.rstrip(string.digits).removesuffix("-")  # a search numbers some of its checks
+    if alarm := alarms.get(keyword) or alarms.get(unnumbered_keyword):
         entries = (*entries, alarm)
     explained_meanings = {entry.meaning for entry in entries}
     refusals = [meaning for meaning in collect_reason_texts().get(keyword, ()) if meaning not in explained_meanings]
@@ -214,7 +217,7 @@ def explain_word(word: str) -> str:
         known_words = (
             *build_lexicon(),
             *collect_reason_texts(),
-            *load_alarm_entries(),
+            *alarms,
             *index_metric_labels(),
             *(sense.term for sense in load_glossary()),
             *(list_fact_patterns() if "." in keyword else ()),

@@ -351,10 +351,11 @@ def _nest_under_implied_type(
         if len(candidates) != 1 or guess_key(detail.key.text, common_keys, scope=shape.name):
             continue
         type_key = candidates[0]
+        is_about_right = has_subkey(shape.word(type_key), "right")
 
         flat_entries: list[Entry] = []
         for entry in node.entries:
-            flat_entries.extend(_flatten(entry) if entry is detail else (entry,))
+            flat_entries.extend(_flatten(entry) if entry is detail and is_about_right else (entry,))
         outer_entries, inner_entries = _split_levels(flat_entries, shape, type_key)
         if _lacks_other_required_keys(shape.word(type_key), detail, inner_entries):
             continue
