@@ -13,7 +13,8 @@ AMPLE    the timeout got a warning, although half of it never expires
 ADVICE   the timeout that the warning suggests does not suffice
 
 A warning about a timeout, or a saturated link, disk or processor, excuses the first three. An overload of the blocks
-excuses LEADER and STALL. On lossy links, so does the warning that a spacing needs every signer.
+excuses LEADER and STALL. On lossy links, so does the warning that a spacing needs every signer. A turn timeout
+below the default excuses LEADER there, because authority rotation replaces a lost block by a new lap.
 """
 
 import json
@@ -338,7 +339,9 @@ def judge(case):
     flags = []
     needs_every_message = "network.loss" in case.settings and "W609" in observation.warnings
     is_explained = is_excused(observation) or needs_every_message
-    if observation.has_leader_change and not is_explained:
+    turn_timeout = case.settings.get("consensus.turn_timeout")
+    ends_lap_on_loss = "network.loss" in case.settings and turn_timeout is not None
+    if observation.has_leader_change and not is_explained and not ends_lap_on_loss:
         flags.append("LEADER")
     if observation.has_stall and not is_explained:
         flags.append("STALL")

@@ -1,6 +1,7 @@
 """A lost entry reaches every validator within a few resend periods, whatever the blocks and the clocks say."""
 
 from collections import Counter
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -88,6 +89,12 @@ faults: [{", ".join(faults)}]
         (executed_at_us,) = (at_us for at_us, office in self.list_executions() if office == self.filer)
         return executed_at_us - FILED_AT_US
 
+    @property
+    def longest_pause_us(self):
+        """The longest time in which no office executed an entry."""
+        times_us = [at_us for at_us, _ in self.trace.only(EntryExecuted)]
+        return max(later - earlier for earlier, later in pairwise(times_us))
+
     def count_sent(self, kind):
         return sum(event.kind == kind and event.sender == self.filer for _, event in self.trace.only(Sent))
 
@@ -134,7 +141,9 @@ def test_a_lost_entry_is_committed_within_a_few_periods(monkeypatch, ledger, fil
         faults=[cut_off(filer), *(fault.replace("FILER", filer) for fault in settings.get("faults", ()))],
     )
     assert run.list_lacking(within_us=PERIOD_US + SECOND) == []
-    assert run.wait_us < FEW_PERIODS_US
+    # A signer with a wrong clock makes laps fail, and the ledger then commits nothing, with or without a loss.
+    has_failed_laps = protocol == "authority" and "clock" in ledger
+    assert run.wait_us < FEW_PERIODS_US + (run.longest_pause_us if has_failed_laps else 0)
 
 
 def test_without_probes_full_blocks_hide_the_loss(monkeypatch):

@@ -175,7 +175,13 @@ def late_ballots_count(monkeypatch):
 
 def votes_never_end(monkeypatch):
     monkeypatch.setattr(council, "close_due", lambda record, _at, _until: (record, ()))
-    monkeypatch.setattr(council, "close", lambda record, _name, _at: (record, council.GovernanceRuling()))
+    close = council.close
+
+    def close_only_if_decided(record, name, at):
+        poll = record.get_poll(name)
+        return (record, council.GovernanceRuling()) if poll and poll.status == "open" else close(record, name, at)
+
+    monkeypatch.setattr(council, "close", close_only_if_decided)
 
 
 def decided_by_the_last_ballot_only(monkeypatch):

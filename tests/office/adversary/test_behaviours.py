@@ -16,7 +16,7 @@ SAID = {
     "twins": {"Prepare", "CommitVote", "PrePrepare", "Vote", "Proposal", "Prevote", "Precommit", ""},
     "double-vote": {"Prepare", "CommitVote", "Vote", "Prevote", "Precommit"},
     "withhold-votes": {"Prepare", "CommitVote", "Vote", "Prevote", "Precommit"},
-    "censor": {"Relay"},
+    "censor": {"Relay", "RelayProbe"},
     "front-run": {"Relay"},
     "forge": {"Relay"},
     "campaign-early": {"ViewChange", "Timeout", "Precommit"},

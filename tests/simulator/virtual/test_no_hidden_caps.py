@@ -4,6 +4,7 @@ from collections import Counter
 
 import pytest
 
+import ipchain
 from ipchain.foundation.names import SECOND
 from ipchain.foundation.trace import BlockCommitted, EntryExecuted, ProofCarried, Requested, RoundEntered
 from ipchain.interop import link_end
@@ -133,14 +134,17 @@ load: {{{load}, share: equal}}
 
 @pytest.mark.broad
 def test_a_long_block_interval_saves_traffic():
-    scenario = load_text("""
+    scenario = ipchain.load_text("""
+ipchain: 1
 offices: [EM, GB, JP, US]
-consensus: {protocol: tendermint, block_interval: 30 s}
+consensus: tendermint
 duration: 130 s
 load: {rate: 2/s, share: equal, until: 90 s}
-expect: [{limit: {metric: payload_bytes_per_entry, below: 1000 B}}]
 """)
-    assert_holds(run(scenario))
+    short, long = (ipchain.run(scenario.set("consensus.block_interval", interval)) for interval in ("1 s", "30 s"))
+
+    assert long.ok
+    assert long.metrics["payload_bytes_per_entry"].value < short.metrics["payload_bytes_per_entry"].value / 2
 
 
 @pytest.mark.parametrize(("interval_s", "second_at_s", "bound_s"), [(1, 20, 3), (30, 50, 3), (30, 20, 19)])

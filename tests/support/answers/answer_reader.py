@@ -70,7 +70,7 @@ WITHIN = {
     "contested": ("contested", "争议"),
     "unknown": ("not known|unknown", "未知"),
 }
-VERDICT = (r"(yes|no)(?=[:,]| \(|$)", "[是否](?=[：，（]|$)")
+VERDICT = (r"(yes|no)(?=[:,;]| \(|$)", "[是否](?=[：，；（]|$)")
 CAVEAT = "unverified|law unknown|未经核实|法律不明"
 DAYS = {"en": r"\d+ [A-Z][a-z]+ \d{4}", "zh": r"\d{4}年\d+月\d+日"}
 UNITS = {
