@@ -57,6 +57,12 @@ def test_a_bullet_with_its_tab_leaves_only_the_tab_as_an_error():
     assert rewrite_with_fixes(text.encode(), "x", problems).decode() == FILE
 
 
+def test_a_correction_names_a_right_only_where_the_check_has_one():
+    _, problems = parse("ipchain: 1\noffices: 4\nexpect:\n  - evidence: {against: QP}\n", "a.yaml")
+
+    assert [problem.code for problem in problems] == ["E202", "E206"]
+
+
 def test_a_bullet_hides_no_other_mistake():
     problems = parse(FILE.replace("  - ", "  \u2022 ").replace("owner: aurora", "owner: nobody"), "x")[1]
     assert [problem.code for problem in problems] == ["W607", "E402"]
