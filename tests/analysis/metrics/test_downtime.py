@@ -184,6 +184,38 @@ def test_an_office_that_is_excluded_for_its_clock_is_down():
     assert (downtime.total, downtime.detail["QP"]) == (0, 5 * SECOND)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "fault",
+    [
+        {"retry_storm": {"office": "QO", "every": "10 s"}},
+        {"duplicate": {"office": "QO", "share": "10 %"}},
+        {"latency": {"office": "QO", "delay": "x 2"}},
+    ],
+    ids=lambda fault: next(iter(fault)),
+)
+def test_a_slight_fault_at_the_only_filing_office_hides_no_stall(fault):
+    keys = {"duration": "300 s", "consensus": "pbft", "parties": ["Ann"], "steps": [file_at("QO", "2 s")]}
+    results = [run(**keys, costs={"verify": "50 s"}, faults=faults) for faults in ([], [{"at": "1 s", **fault}])]
+    assert [result.answer.register for result in results] == ["stalled", "stalled"]
+    assert [result.metrics["downtime"].total for result in results] == [298 * SECOND, 298 * SECOND]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("consensus", "fault"),
+    [
+        ({"protocol": "pbft", "view_change_timeout": "10 s"}, {"latency": {"office": "QO", "delay": "2 s"}}),
+        ({"protocol": "raft"}, {"loss": {"link": ["QM", "QO"], "share": "99 %"}}),
+    ],
+)
+def test_a_short_wait_in_the_core_or_a_bad_link_to_the_leader_is_no_downtime_of_the_ledger(consensus, fault):
+    keys = {"duration": "40 s", "parties": ["Ann"], "steps": [file_at("QO", "2 s")]}
+    result = run(**keys, consensus={**consensus, "first_leader": "QM"}, faults=[{"at": "1 s", **fault}])
+    assert result.metrics["downtime at_office QO"].total > 0
+    assert result.metrics["downtime"].total == 0
+
+
 def test_a_request_at_a_crashed_office_is_no_downtime():
     faults = [{"at": "1 s", "for": "10 s", "crash": "QP"}]
     result = run(duration="15 s", consensus="pbft", parties=["Ann"], steps=[file_at("QP", "2 s")], faults=faults)

@@ -6,7 +6,7 @@ from typing import Final, NamedTuple
 from ipchain.analysis.metrics.core import Offices
 from ipchain.analysis.metrics.leadership import Leadership
 from ipchain.analysis.metrics.metric import Window, intersect_windows, measure_overlap, merge_windows
-from ipchain.analysis.metrics.quorum import Conditions, Phase
+from ipchain.analysis.metrics.quorum import Conditions, Phase, list_faulty_leaderships
 from ipchain.consensus.catalogue import MODELS
 from ipchain.foundation.names import Micros
 from ipchain.foundation.trace import Event, Saturated
@@ -43,20 +43,12 @@ class ExcuseLog:
         saturated = merge_windows(window for event in events for window in event.periods)
         faulted = [(since, until) for since, until, conditions in phases if conditions.faults]
         degraded = [(since, until) for since, until, conditions in phases if _is_only_degraded(conditions)]
-        faulty_leaderships = self._list_faulty_leaderships(phases)
+        terms = self._leadership.list_terms(phases[-1].until, elects_when_idle=self._elects_when_idle)
+        faulty_leaderships = list_faulty_leaderships(terms, phases)
         return Excuses(
             from_failing=merge_windows((*faulty_leaderships, *intersect_windows(saturated, faulted))),
             for_passing=merge_windows((*faulty_leaderships, *intersect_windows(saturated, degraded))),
         )
-
-    def _list_faulty_leaderships(self, phases: Sequence[Phase]) -> list[Window]:
-        """List when the leader was outside the core, but still heard by it. No protocol has to depose such a leader."""
-        terms = self._leadership.list_terms(phases[-1].until, elects_when_idle=self._elects_when_idle)
-        windows: list[Window] = []
-        for leader, own_terms in terms.items():
-            heard = [(since, until) for since, until, conditions in phases if leader in conditions.heard]
-            windows += intersect_windows(own_terms, heard)
-        return windows
 
 
 def _is_only_degraded(conditions: Conditions) -> bool:
