@@ -4,21 +4,19 @@ It can have forked ("split"), violated another invariant ("broken") or stalled. 
 stored in `summary.json`. The sentences for each kind of failure are in `ipchain.report.answers.failures`.
 """
 
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from ipchain.report.answers import failures
-from ipchain.report.answers.model import RegisterState, TopicStatement
+from ipchain.report.answers.model import RegisterState, TopicStatement, classify_violation
 from ipchain.report.answers.rewrites import describe_rewrite
 from ipchain.report.answers.settings import add_cause_to_failure
-from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS, LINK_GUARANTEES
+from ipchain.scenario.sections.guarantee_words import LINK_GUARANTEES
 from ipchain.sentences.clauses import answer_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.facts.stalls import has_stalled
-
-_STATE_BY_TOPIC: Final[dict[str, RegisterState]] = {"split": "split", "break": "broken", "stall": "stalled"}
 
 
 class RegisterDiagnosis(NamedTuple):
@@ -41,20 +39,22 @@ def prefix_with_ledger(ledger: str, clause: Sentence) -> Sentence:
 def _diagnose_ledger(run: RunFacts) -> RegisterDiagnosis:
     """Look for a fork, then for lost final entries, a violated guarantee and a stall."""
     fork = run.history.fork
+    state: RegisterState
     failure: TopicStatement | None
     if fork:
+        state = "split"
         failure = failures.describe_split(run, fork)
     elif rewrite := describe_rewrite(run):
         return RegisterDiagnosis("broken", rewrite)
+    elif any(classify_violation(guarantee) == "broken" for guarantee, _ in failures.find_violated_guarantees(run)):
+        state = "broken"
+        failure = failures.describe_violation(run)
     else:
         failure = failures.describe_violation(run) or failures.describe_stall(run)
-    state = _STATE_BY_TOPIC.get(failure.topic, "whole") if failure else "whole"
+        state = "stalled" if failure else "whole"
 
     # If the offices keep deciding and only fail to catch up in time, an overload is the better explanation.
-    is_at_worst_late = not fork and all(
-        guarantee == AGREE_AFTER_FAULTS for guarantee, _ in failures.find_violated_guarantees(run)
-    )
-    overload = failures.describe_overload(run) if is_at_worst_late else None
+    overload = failures.describe_overload(run) if state in {"stalled", "whole"} else None
     if overload and failure and has_stalled(run):
         return RegisterDiagnosis(state, replace(failure, extra_clause=overload.main_clause))
     if overload:

@@ -11,6 +11,7 @@ from msgspec import Meta, Struct
 
 from ipchain.foundation.vocabulary import to_name
 from ipchain.report.answers.vote_model import VoteCount
+from ipchain.scenario.sections.guarantee_words import AGREE_AFTER_FAULTS
 from ipchain.scenario.sections.steps.ids import is_misnumbered
 from ipchain.sentences.catalogue import ENGLISH, Language, get_template, translate_word
 from ipchain.sentences.localized import LocalizedText
@@ -30,6 +31,11 @@ _verdict_word: Final = Section("must-hold")
 _step_outcome_word: Final = Section("story")
 _VERDICTS: Final = frozenset({"holds", "does-not-hold", "not-tested"})
 _NO_RESULTS: Final = frozenset({"absent", "nothing-to-judge"})
+
+
+def classify_violation(guarantee: str) -> RegisterState:
+    """Return the state of a ledger that violates this guarantee without a fork, in a run or a comparison."""
+    return "stalled" if guarantee == AGREE_AFTER_FAULTS else "broken"
 
 
 class TopicStatement(Struct, frozen=True):

@@ -21,7 +21,7 @@ from dataclasses import dataclass
 from typing import Final, NamedTuple
 
 from ipchain.foundation.names import SECOND
-from ipchain.report.answers.model import RegisterState
+from ipchain.report.answers.model import RegisterState, classify_violation
 from ipchain.report.comparison.contrasts import (
     MetricShift,
     VariantContrast,
@@ -314,16 +314,16 @@ def _is_untested_somewhere(check: CheckSummary) -> bool:
 
 def _classify_register(violations: Sequence[_Violations]) -> RegisterState:
     """Return the state that the worst violation implies. `violations` must have the worst first."""
-    return classify_violation(violations[0].guarantee) if violations else "whole"
+    return classify_compared_violation(violations[0].guarantee) if violations else "whole"
 
 
-def classify_violation(guarantee: str) -> RegisterState:
+def classify_compared_violation(guarantee: str) -> RegisterState:
     """Return the state of a register that violates this guarantee."""
     if guarantee == SAME_LEDGER:
         return "split"
-    if guarantee in _LIVENESS_GUARANTEES:
+    if guarantee == _STALL:
         return "stalled"
-    return "broken" if guarantee in _GUARANTEES_WORST_FIRST else "whole"
+    return classify_violation(guarantee) if guarantee in _GUARANTEES_WORST_FIRST else "whole"
 
 
 class _AnswerWriter:

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from typing import Final, get_args
 
 from ipchain.foundation.names import Micros
-from ipchain.report.comparison.answer import SAME_LEDGER, classify_violation, find_guarantee
+from ipchain.report.comparison.answer import SAME_LEDGER, classify_compared_violation, find_guarantee
 from ipchain.report.comparison.summary import CellSummary, CheckSummary, ComparisonSummary, LedgerOutcome
 from ipchain.report.page.words import Localizer
 from ipchain.simulator.comparisons.finished_runs import FinishedRun
@@ -42,7 +42,7 @@ def _classify_run(run: FinishedRun, checks: Sequence[CheckSummary]) -> LedgerOut
         # A check of the kind `violates` holds in the runs that violate the guarantee.
         is_violated = (verdict == "holds") == (check.kind == "violates")
         if is_violated:
-            states.add(classify_violation(guarantee))
+            states.add(classify_compared_violation(guarantee))
         elif guarantee == SAME_LEDGER:
             has_agreed = True
 

@@ -5,6 +5,7 @@ import re
 import pytest
 from msgspec.structs import replace
 
+import ipchain
 from ipchain.cli.app import main
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.ledger_outcomes import count_ledger_outcomes, describe_ledger_outcomes
@@ -190,3 +191,13 @@ def test_a_short_label_selects_its_option(tmp_path, monkeypatch):
     plots = "".join(re.findall(r"<svg.*?</svg>", (tmp_path / "runs/slow/report.html").read_text("utf-8"), re.DOTALL))
     assert ">delay<" in plots
     assert "byzantine.delay" not in plots
+
+
+@pytest.mark.slow
+def test_a_missed_deadline_of_liveness_is_a_stall_in_a_single_run_as_in_a_comparison():
+    base = BASE + "expect: [{always: liveness, within: 1 s, severity: should}]\n"
+    crash = "{at: 1 s, crash: QM}"
+    summary = summarize_comparison(compare_faults({"none": "", "crash": crash}, "12 s", base=base))
+    result = ipchain.run(load_valid(f"{base}duration: 12 s\nconsensus: pbft\nfaults: [{crash}]\n"))
+    assert summary.cells[1].ledger_outcomes == {"stalls": 1}
+    assert (result.verdict, result.answer.register) == ("holds", "stalled")
