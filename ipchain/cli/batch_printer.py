@@ -127,7 +127,7 @@ class BatchPrinter(RunPrinter):
         for finished_run, row in zip(finished, self._rows, strict=True):
             if isinstance(finished_run, CleanPass):
                 continue
-            details = self._format_details(finished_run)
+            details = self._format_details(finished_run, has_conclusion=exit_code is not Exit.SUCCESS)
             if details and exit_code is Exit.SUCCESS:
                 details = [
                     self._table.format_row(row),
@@ -139,7 +139,7 @@ class BatchPrinter(RunPrinter):
             self.terminal.print_blocks(batch.format_assumed_law(self._rows, self._table_language))
         super().print_conclusion(finished, planned_count, exit_code)
 
-    def _format_details(self, finished_run: FinishedRun) -> list[Block]:
+    def _format_details(self, finished_run: FinishedRun, *, has_conclusion: bool = False) -> list[Block]:
         from ipchain.report.alerts import find_run_alerts  # noqa: PLC0415 - loads the summary
         from ipchain.report.terminal.batch_details import format_run_details  # noqa: PLC0415 - likewise
 
@@ -147,7 +147,8 @@ class BatchPrinter(RunPrinter):
         if self.output.quiet and finished_run.exit_code is Exit.SUCCESS and not find_run_alerts(run.summary):
             return []
         names_seed = self._run_counts[run.summary.made_from.scenario] > 1
-        return format_run_details(run, verbose=0 if self.output.quiet else self.output.verbose, names_seed=names_seed)
+        verbose = 0 if self.output.quiet else self.output.verbose
+        return format_run_details(run, verbose=verbose, names_seed=names_seed, has_conclusion=has_conclusion)
 
     def _add_row(self, row: batch.BatchRow, details: Sequence[Block]) -> None:
         if not self._rows and not self.output.quiet:

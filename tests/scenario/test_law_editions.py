@@ -171,6 +171,16 @@ def test_a_file_without_law_is_told_what_has_changed_and_where_it_still_holds(tm
     assert bool(held_before.search(result.answer.expected.en)) is is_told
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(("flags", "run_count"), [([], 1), (["--quiet"], 1), (["--quiet", "--seeds", "1-2"], 2)])
+def test_each_failing_run_names_the_older_law_once(tmp_path, monkeypatch, capfd, flags, run_count):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "old.ipchain.yaml").write_text(LAST_DAY)
+    assert main(["run", "old.ipchain.yaml", "--jobs", "1", *flags]) == 1
+    held_before = pattern("answer.count-held-before", checks="too-late", count=1, law="2026-12")
+    assert len(held_before.findall(" ".join(capfd.readouterr().out.split()))) == run_count
+
+
 def test_a_filing_that_lost_its_priority_can_be_certified(tmp_path):
     file = tmp_path / "late.ipchain.yaml"
     claim = f"{{right: new, {MARK}, at_office: JP, owner: bob, priority_of: old}}"

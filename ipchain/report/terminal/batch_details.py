@@ -48,16 +48,19 @@ def format_held_limits(run: PrintableRun, indent: str) -> Iterator[HangingLine]:
         yield HangingLine(indent, check.describe_values(run.language))
 
 
-def format_run_details(run: PrintableRun, *, verbose: int, names_seed: bool) -> list[Block]:
+def format_run_details(
+    run: PrintableRun, *, verbose: int, names_seed: bool, has_conclusion: bool = False
+) -> list[Block]:
     """Format what a run's row cannot show, under its name and title. Empty if nothing needs attention.
 
     That is its unmet checks, violations, notices and alerts. `verbose` adds its answer and all other checks.
+    `has_conclusion` leaves the remarks on the expectations to the run's own conclusion, which follows.
     """
     summary = run.summary
     blocks = [*(_format_answer(run) if verbose else ()), *format_run_checks(run, verbose=verbose)]
     if run.diagram and verbose:
         blocks += format_diagram(run.diagram, run.language)
-    blocks += _format_notices(run, verbose=verbose)
+    blocks += _format_notices(run, verbose=verbose, has_conclusion=has_conclusion)
     for alert in find_run_alerts(summary):
         blocks.append(HangingLine("  ", StyledText(alert.message, "doubt" if alert.is_error else "bad")))
     if not blocks:
@@ -68,12 +71,12 @@ def format_run_details(run: PrintableRun, *, verbose: int, names_seed: bool) -> 
     return [format_heading(summary.made_from.scenario + seed, f" · {title}"), *blocks]
 
 
-def _format_notices(run: PrintableRun, *, verbose: int) -> Iterator[Block]:
+def _format_notices(run: PrintableRun, *, verbose: int, has_conclusion: bool) -> Iterator[Block]:
     """Format what no check shows: a stall or an overload, faults that hit nothing, and suspended expectations."""
     summary = run.summary
     notices = [*list_caveats(run), *map(run.translate_remark, summary.notices)]
     if summary.setup is not None:
-        remarks = summary.setup.expectation_remarks
+        remarks = () if has_conclusion else summary.setup.expectation_remarks
         if not verbose:  # the answer has them
             remarks += summary.setup.missed_faults
         notices += (remark.in_language(run.language) for remark in remarks)
