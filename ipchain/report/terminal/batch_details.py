@@ -81,7 +81,8 @@ def _format_notices(run: PrintableRun, *, verbose: int, has_conclusion: bool) ->
             remarks += summary.setup.missed_faults
         notices += (remark.in_language(run.language) for remark in remarks)
 
-    if not verbose and _find_register_state(summary) in {"whole", "stalled"}:
+    is_shown_by_check = summary.answer is not None and summary.answer.topic == "break"
+    if not verbose and not is_shown_by_check and _find_register_state(summary) in {"whole", "stalled"}:
         yield from (HangingLine("  ", line.text) for line in format_ledger_failure(run))
     yield from (HangingLine("  ", StyledText(notice, "doubt")) for notice in dict.fromkeys(notices))
 
