@@ -56,8 +56,17 @@ def find_overturned_deals(
         division = rights.get(RightId(act.divided_right)) if act.divided_right else None
         if division is None or not isinstance(act.action, Assign):
             continue
-        if act.action.assignor in _find_successful_claimants(division, foreign_awards.get(division.id, ())):
+        ignored_awards = set(foreign_awards.get(division.id, ()))
+        if profile.has(clauses.RESOLVED_SCOPE):
+            ignored_awards.update(_list_entries_before(act.entry, division))
+        if act.action.assignor in _find_successful_claimants(division, ignored_awards):
             yield act.reference, "sale-undone"
+
+
+def _list_entries_before(entry: Digest, right: Right) -> list[Digest]:
+    """List the entries that precede this one in the right's history. Empty if it is not there."""
+    entries = [position.entry for position in right.history]
+    return entries[: entries.index(entry)] if entry in entries else []
 
 
 def _find_successful_claimants(right: Right, foreign_awards: Collection[Digest]) -> set[PartyId]:

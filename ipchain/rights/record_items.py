@@ -160,6 +160,7 @@ class DealingItem(Struct, frozen=True, array_like=True):
     days: RecordalDays | None = None
     contract: str = ""
     recorded_sales: tuple[Digest, ...] = ()
+    awards_designation: bool = False
 
 
 _ITEMS_FIELD_TYPES: Final = {name: get_args(hint)[0] for name, hint in get_type_hints(RightItems).items()}

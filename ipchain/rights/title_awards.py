@@ -36,6 +36,8 @@ def has_won_only_abroad(party: PartyId, right: Right, office: OfficeId) -> bool:
 
 def is_award_of_designation(act: RecordedAct, right: Right) -> bool:
     """Return whether a designated office has decided on the title, which concerns its own designation alone."""
+    if act.awards_designation:
+        return True  # a sale may since have moved that designation to another division
     return act.is_award and act.register != INTERNATIONAL_BUREAU and not right.is_national_at(act.register)
 
 

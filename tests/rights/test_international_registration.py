@@ -132,11 +132,55 @@ def test_a_sale_ends_a_part_that_it_leaves_without_a_class(route, sold, emptied,
 @pytest.mark.parametrize("registers", ["one-title", "separate", "cross-checked"])
 def test_wipo_does_not_carry_the_award_of_one_designation_to_the_others(registers):
     """Paris Convention Art. 6(3)."""
-    claim = [act("challenge", "by: c, ground: title", "EM"), act("decide", "upheld: yes", "EM")]
     holds(
-        [*REGISTERED, *claim, act("record", office="IB")],
+        [*REGISTERED, *award("EM"), act("record", office="IB")],
         shows("EM", "owner_in_law: c"),
         shows("GB, CH, JP", "owner_in_law: a"),
+        more=f"consensus: hub\nregisters: {registers}",
+    )
+
+
+def award(office):
+    return [act("challenge", "by: c, ground: title", office), act("decide", "upheld: yes", office)]
+
+
+def sell_award(territory, office="IB"):
+    return named("sale", act("assign", f"from: c, to: b, territory: [{territory}]", office))
+
+
+def test_the_award_of_a_designation_stays_there_when_its_winner_sells_it():
+    holds(
+        [*REGISTERED, *award("EM"), act("record", office="IB"), sell_award("EM")],
+        shows("GB, CH, JP", "owner_in_law: a"),
+        shows("EM", "owner_in_law: b", "m/2"),
+    )
+
+
+def test_the_winner_of_one_designation_cannot_sell_another():
+    holds(
+        [*REGISTERED, *award("EM"), act("record", office="IB"), sell_award("CH")],
+        shows("CH", "owner_in_law: a", "m/2"),
+        "legal_effect: {of: sale, not_in: [CH]}",
+    )
+
+
+def test_wipo_carries_the_award_of_a_basic_mark_that_its_winner_has_sold():
+    holds(
+        [*REGISTERED, *award("GB"), sell_award("GB", "GB"), act("record", office="IB")],
+        shows("EM, CH", "owner_in_law: c"),
+    )
+
+
+@pytest.mark.parametrize("registers", ["one-title", "separate"])
+def test_an_award_does_not_undo_its_winners_later_sale_of_a_part(registers):
+    holds(
+        [
+            filed("GB"),
+            "jump: 2028-06-01",
+            *award("GB"),
+            named("sale", act("assign", "from: c, to: b, part_of: [9]", "GB")),
+        ],
+        "legal_effect: {of: sale, in: [GB]}",
         more=f"consensus: hub\nregisters: {registers}",
     )
 
