@@ -324,10 +324,13 @@ def _explain_title(run: RunFacts, right: Right, office: OfficeId, owners: Owners
         if effects.counts_without_entry(run, effect) or not effects.is_refused_at_office(run, effect)
     ]
     if not office_effects:  # no assignment explains the owners, so look for another reason
-        if _is_awarded_here(run, right, office, owners):
+        awarding_offices = _list_awarding_offices(right, owners)
+        if office in awarding_offices:
             return ShortGround(case_clause("ground-decided"))
         if _is_corrected(run, right, owners):
             return ShortGround(case_clause("ground-corrected"))
+        if awarding_offices and not _were_first_owners(run, right, owners):
+            return ShortGround(case_clause("ground-decided-abroad", office=run.names.office(awarding_offices[-1])))
         if all_effects:
             return ShortGround(case_clause("ground-refused"))
         return ShortGround(case_clause("ground-remainder" if other_division_steps else "ground-never-assigned"))
@@ -355,12 +358,16 @@ def _explain_title(run: RunFacts, right: Right, office: OfficeId, owners: Owners
     return ground
 
 
-def _is_awarded_here(run: RunFacts, right: Right, office: OfficeId, owners: Owners) -> bool:
-    """Return whether this office, having its own title, upheld a claim to the title by the party now sole owner."""
+def _list_awarding_offices(right: Right, owners: Owners) -> list[OfficeId]:
+    """List the offices that have upheld a claim to the title by the party that is now the sole owner."""
     claims = (claim for claim in right.items.challenges if claim.ground == "title" and claim.is_upheld)
-    return not run.scenario.has_one_title and any(
-        claim.office == office and owners == ((claim.by, 1, 1),) for claim in claims
-    )
+    return [claim.office for claim in claims if owners == ((claim.by, 1, 1),)]
+
+
+def _were_first_owners(run: RunFacts, right: Right, owners: Owners) -> bool:
+    """Return whether the right was filed for these owners, whose title then needs no decision abroad."""
+    changes = run.law.state.changes.get(right.id.partition("/")[0])
+    return changes[0].after.title.list_owners() == owners if changes else False
 
 
 def _is_corrected(run: RunFacts, right: Right, owners: Owners) -> bool:

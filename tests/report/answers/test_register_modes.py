@@ -307,6 +307,22 @@ def test_a_decision_or_a_correction_is_the_ground_only_in_its_own_register():
     }
 
 
+@pytest.mark.slow
+def test_under_one_title_a_decision_is_the_ground_where_it_counts():
+    assert list_cells(run(*DECISION, RECORD), "ground") == {
+        "GB": wording("case-note.ground-decided"),
+        "EM": wording("case-note.ground-decided-abroad", office="UKIPO"),
+        "CN": wording("case-note.ground-never-assigned"),
+    }
+
+
+@pytest.mark.slow
+def test_a_decision_abroad_is_no_ground_for_the_applicant_who_never_lost_the_title_here():
+    won_back = [step.replace("2028", "2029").replace("Birch", "Alder") for step in DECISION]
+
+    assert list_cells(run(*DECISION, *won_back), "ground")["CN"] == wording("case-note.ground-never-assigned")
+
+
 @pytest.mark.broad
 def test_a_corrected_assignee_stays_as_entered_in_the_other_registers():
     correction = "{at: 2028-03-09, correct: {right: nova, at_office: GB, owner: Cedar}}"
