@@ -43,7 +43,7 @@ The legal effect of a dealing under one office's law
 - Rank among rivals: `deal_history`, `ranking`, `rival_licences`, `overtaken_sales`, `pending_dealings`.
 - Recordal and notice: `recordal_days`, `shared_recordal`, `notice`, `shared_notice`.
 - The grantor's power to dispose: `chain_of_title`, `consent_in_law`, `refused_sales`.
-- Later decisions on the title: `overturned_deals`, `title_awards`, `corrected_dealings`.
+- Later decisions on the title: `overturned_deals`, `settled_claims`, `title_awards`, `corrected_dealings`.
 - Several requests for one contract: `contract_requests`, `contract_effects`.
 
 Offices that keep separate registers on one ledger

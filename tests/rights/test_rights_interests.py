@@ -185,11 +185,33 @@ def test_what_derives_from_an_outranked_sale_falls_unless_the_next_buyer_is_prot
 
 
 def test_an_order_corrects_the_record_and_settles_the_claim():
-    order = act("assign", "from: c, to: b, ordered: yes", "QP")
     holds(
-        [*double_sale(), order],
+        [*double_sale(), order("from: c, to: b")],
         ["at_end: {right: m, owner: b, owner_in_law: b}", "legal_effect: {of: second, not_in: [DE]}"],
     )
+
+
+def order(details):
+    return act("assign", f"{details}, ordered: yes", "QP")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("later_steps", "where"),
+    [
+        ([order("from: c, to: d")], "not_in"),
+        ([order("from: c, to: d, territory: [DE]")], "not_in"),
+        ([named("x", act("challenge", "by: d, ground: title")), decided("x")], "not_in"),
+        ([order("from: c, to: d, part_of: [9]")], "in"),
+        ([order("from: c, to: b")], "in"),
+        ([act("assign", "from: b, to: d") + " => not-owner", order("from: c, to: d")], "in"),
+        ([order("from: c, to: b"), order("from: b, to: d")], "in"),
+    ],
+    ids=["order", "country", "decision", "other-class-left", "claimant", "claimants-buyer", "from-claimant"],
+)
+def test_a_claim_loses_its_effect_once_the_title_is_settled_for_another_party(later_steps, where):
+    story = [filed(), act("extend", "to: [EM]"), *double_sale()[1:], *later_steps]
+    holds(story, [f"legal_effect: {{of: first, {where}: [DE]}}"], law="2027-06")
 
 
 @pytest.mark.slow

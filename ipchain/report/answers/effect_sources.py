@@ -28,7 +28,7 @@ def cite_effect(run: RunFacts, effect: EffectShown) -> Sentence | None:
     """
     paths = [path for path, *_ in effect.grounds]
     grounds = list(zip(paths, find_traced_facts(run, effect), strict=True))
-    if not grounds:
+    if not grounds or effect.reason == "claim-settled":  # its facts only gave it the rank that it has lost
         return None
 
     # Usually the first fact decides alone. The second is needed too if a licence counts only as non-exclusive, or if

@@ -164,7 +164,7 @@ def counts_without_entry(run: RunFacts, effect: EffectShown) -> bool:
 
     An example is the resale by a buyer whose own purchase was never recorded.
     """
-    if effect.has_effect == "yes" or effect.reason == "crossed":
+    if effect.has_effect == "yes" or effect.reason in {"crossed", "claim-settled"}:
         return True
     binds_parties = effect.validity == "between-parties" and effect.reason in REASONS_FOR_LACK_OF_RECORDAL
     return binds_parties and not run.scenario.has_one_title
