@@ -382,9 +382,12 @@ def can_record(step, sale):
 
 def lacks_title(facts, group, results):
     ids = {step.id for step in group}
-    licences = [step for step in facts.steps.values() if step.repeats in ids and step.verb == "license"]
-    entered_licences = [step for step in licences if facts.requests.find_day_of_entry(step.id)]
-    reasons = {facts.requests.step_results[step.id].reason for step in (*group, *entered_licences)}
+    sales = (step for step in facts.steps.values() if step.verb == "assign")
+    further_requests = [step for step in sales if facts.law.get_contract_step_id(step.id) in ids]
+    further_requests += [step for step in facts.steps.values() if step.repeats in ids and step.verb == "license"]
+    entered_requests = (step for step in further_requests if facts.requests.find_day_of_entry(step.id))
+    open_requests = (step for step in entered_requests if not is_rightly_refused(facts, step))
+    reasons = {facts.requests.step_results[step.id].reason for step in (*group, *open_requests)}
     if group[0].verb == "register":
         return reasons == {"priority-other-applicant"} and results == {"ineffective"}
     return reasons <= {"not-owner", "goods-outside-right"} and not any(had_title(facts, step) for step in group)

@@ -82,7 +82,8 @@ class Outcomes:
             attempts_by_act = [judge.list_attempts(act) for act in group.acts]
             all_attempts = list(chain.from_iterable(attempts_by_act))
             attempts = [attempt for own in attempts_by_act if not _is_rightly_refused(own, refusals) for attempt in own]
-            if _is_cross_office(group, attempts or all_attempts, judge) and not _lacks_title(group, attempts, grantors):
+            is_cross_office = _is_cross_office(group, attempts or all_attempts, judge)
+            if is_cross_office and not _lacks_title(group, attempts, grantors, refusals):
                 act_ids = tuple(act.id for act in group.acts)
                 targets = tuple(add_notice_days(target, group, attempts, law) for target in judge_targets(attempts))
                 transactions.append(Transaction(group.verb, self._count_requests(group), targets, act_ids))
@@ -146,7 +147,9 @@ def _is_cross_office(group: RequestGroup, attempts: Sequence[Attempt], judge: Re
     return len(offices) > 1
 
 
-def _lacks_title(group: RequestGroup, attempts: Sequence[Attempt], grantors: GrantorHistory) -> bool:
+def _lacks_title(
+    group: RequestGroup, attempts: Sequence[Attempt], grantors: GrantorHistory, refusals: RefusalJudge
+) -> bool:
     """Return whether every act was refused because its party did not own what it dealt in, or claimed priority of."""
     for act in group.acts:
         if act.entry is None or act.entry.reason not in LACK_OF_TITLE:
@@ -161,4 +164,7 @@ def _lacks_title(group: RequestGroup, attempts: Sequence[Attempt], grantors: Gra
         for request in group.recordals
         if request.verb == "assign" or (request.is_repetition and request.verb == "license")
     )
-    return all(request.entry is None or request.entry.reason in LACK_OF_TITLE for request in repetitions)
+    return all(
+        request.entry is None or request.entry.reason in LACK_OF_TITLE or refusals.is_rightly_refused(request)
+        for request in repetitions
+    )

@@ -63,7 +63,8 @@ class RefusalJudge:
         """Return whether a step files the right at an office that lacked it, so that the order of entries matters."""
         act = request.step.act if request.step else None
         offices = {request.office, *(act.territory if isinstance(act, Assign | License) else ())}
-        steps = (step for step in self._law.scenario.steps if step.right == request.right)
+        # A division inherits the filings of the rights from which it was split off.
+        steps = (step for step in self._law.scenario.steps if f"{request.right}/".startswith(f"{step.right}/"))
         filings = (step for step in steps if step.verb in {"register", "extend"})
         return any(not offices.isdisjoint(getattr(step.act, "to", (step.office,))) for step in filings)
 

@@ -357,3 +357,47 @@ steps:
 """)
 
     assert read_values(result)["effective_share"].get("assign") == Fraction(1, 2)
+
+
+def read_refusals_and_targets(text, verb):
+    """Run a scenario. Return the reasons of its refusals, and the result of a verb at each target."""
+    result = runner.run(ipchain.load_text(text).value)
+    reasons = {step.reason for step in RunFacts(result).requests.step_results.values() if step.reason}
+    own_targets = result.interoperability.outcomes.list_targets(verb, None)
+    return reasons, sorted((target.office, target.result) for target in own_targets)
+
+
+def test_a_strangers_sale_has_no_targets_although_another_office_refuses_it_as_frozen():
+    text = """
+ipchain: 1
+title: A stranger sells a mark that is frozen in Japan
+offices: [EM, JP]
+parties: [Ann, Bob, Cy]
+registers: separate
+recordal: each-office
+steps:
+  - {at: 2026-01-13, register: {right: nova, kind: trade-mark, at_office: EM, owner: Ann}}
+  - {extend: {right: nova, at_office: EM, to: [JP], route: direct}}
+  - {at: 2027-03-01, freeze: {right: nova, at_office: JP}}
+  - {at: 2027-04-01, assign: {right: nova, at_office: EM, from: Cy, to: Bob}}
+"""
+
+    assert read_refusals_and_targets(text, "assign") == ({"not-owner", "frozen"}, [])
+
+
+def test_a_licence_of_a_division_keeps_its_targets_if_a_sale_of_its_territory_has_overtaken_it():
+    text = """
+ipchain: 1
+title: Bob licenses his class for two countries, and sells one of them before the recordal
+offices: [EM, JP]
+parties: [Ann, Bob, Cy]
+steps:
+  - {at: 2026-01-13, register: {right: nova, kind: trade-mark, at_office: EM, owner: Ann, nice_classes: [9, 25]}}
+  - {extend: {right: nova, at_office: EM, to: [JP], route: direct}}
+  - {at: 2027-02-01, assign: {right: nova, at_office: EM, from: Ann, to: Bob, part_of: [25]}}
+  - {at: 2027-04-01, assign: {right: nova/2, at_office: JP, from: Bob, to: Ann, territory: [JP]}}
+  - at: 2027-05-01
+    license: {right: nova/2, at_office: EM, from: Bob, to: Cy, territory: [EM, JP], signed: 2027-03-01}
+"""
+
+    assert read_refusals_and_targets(text, "license") == ({"territory-outside-right"}, [("EM", NO), ("JP", NO)])
