@@ -440,7 +440,7 @@ def could_have_classes(facts, step, dealings):
     grants = [
         other.act.part_of
         for other in dealings
-        if find_grantor_and_grantee(other)[1] == grantor and facts.requests.get_step_outcome(other.id) != "refused"
+        if find_grantor_and_grantee(other)[1] == grantor and find_entry(facts, other)
     ]
     if filing is None or filing.owner == grantor or not grants:
         return True
@@ -456,7 +456,10 @@ def is_missing_from_register(facts, purchase, step):
     if not is_concluded_first and not is_concluded_by(purchase, stated_day):
         return False
     refusal = facts.requests.by_id[step.id].entry
-    recordals = (other for other in facts.law.list_contract_requests(purchase.id) if other.office == step.office)
+    parts = (part for right in facts.law.list_with_divisions(step.right) for part in right.parts)
+    is_designated = any(part.office == step.office and part.route in {"madrid", "hague"} for part in parts)
+    offices = {step.office, "IB"} if is_designated else {step.office}
+    recordals = (other for other in facts.law.list_contract_requests(purchase.id) if other.office in offices)
     return not any(is_entered_before(find_entry(facts, recordal), refusal) for recordal in recordals)
 
 

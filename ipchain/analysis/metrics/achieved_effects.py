@@ -5,18 +5,20 @@ which something has ended is replayed, and its acts are judged as if nothing had
 """
 
 from collections.abc import Sequence
+from datetime import date
 from typing import Final
 
 from ipchain.analysis.metrics.final_effects import FinalEffects
 from ipchain.analysis.metrics.final_ledger import FinalLedger
 from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
-from ipchain.foundation.names import Digest, OfficeId
+from ipchain.foundation.names import Digest, OfficeId, RightId
 from ipchain.foundation.trace import EffectShown, EntryExecuted
 from ipchain.rights import scope
 from ipchain.rights.actions import Assign, Extend, License
 from ipchain.rights.effect_events import build_effect_event
 from ipchain.rights.legal_effect import END_REASONS
 from ipchain.rights.lifecycle import PHASE, Phase
+from ipchain.rights.right import Right
 
 _REASONS_AFTER_AN_END: Final = frozenset(
     {*END_REASONS, "right-ended", "status-unknown", "survival-not-stated", scope.EUROPEAN_PATENT}
@@ -67,7 +69,9 @@ def _replay_effects(ledger: FinalLedger) -> list[EffectShown]:
             continue
         day = max(registers.today, replay.legal_date)
         goods = () if isinstance(action, Extend) else action.part_of
-        ended_offices = [part.office for part in right.list_parts_on(day) if right.find_end_at(part.office, day, goods)]
+        # A dealing may name the right as it was filed, and be judged on its divisions.
+        divisions = [division for name, *_ in entry.slices if (division := registers.right(RightId(name)))]
+        ended_offices = _list_ended_offices(divisions or [right], day, goods)
         if not isinstance(action, Extend):
             ended_at_entry[Digest(bytes.fromhex(entry.entry))] = ended_offices
         elif entry.outcome in EFFECTIVE_OUTCOMES:
@@ -78,3 +82,10 @@ def _replay_effects(ledger: FinalLedger) -> list[EffectShown]:
     for office in sorted(ledger.offices):
         note_effects(office, None)
     return [effect for own_effects in effects.values() for effect in own_effects]
+
+
+def _list_ended_offices(rights: Sequence[Right], day: date, goods: tuple[int, ...]) -> list[OfficeId]:
+    """List the offices at which these rights have parts, and none is live for any of the goods."""
+    parts = [(right, part.office) for right in rights for part in right.list_parts_on(day)]
+    live_offices = {office for right, office in parts if not right.find_end_at(office, day, goods)}
+    return [office for _, office in parts if office not in live_offices]

@@ -8,31 +8,29 @@ from collections.abc import Iterable
 from typing import Final
 
 from ipchain.analysis.metrics.flaws import find_grantor_and_grantee
+from ipchain.analysis.metrics.law_at_end import LawAtEnd
 from ipchain.analysis.metrics.transactions import Request
 from ipchain.foundation.names import OfficeId
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import RegisterMode
-from ipchain.rights.licences import NO_REGIONS, Regions, goods_overlap, territories_overlap
+from ipchain.rights.legal_profile import collect_regions
+from ipchain.rights.licences import goods_overlap, territories_overlap
+from ipchain.rights.name_changes import is_designation
 from ipchain.scenario.sections.steps import Assign, License, Register
 
 LACK_OF_TITLE: Final = frozenset({"not-owner", "goods-outside-right", "priority-other-applicant"})
 
 
 class GrantorHistory:
-    """The assignments and licences of the steps, by party and by the right as it was filed.
+    """The assignments and licences of the steps, by party and by the right as it was filed."""
 
-    `regions` are the member states of each regional office.
-    """
-
-    def __init__(
-        self, requests: Iterable[Request], registers: RegisterMode = "one-title", regions: Regions = NO_REGIONS
-    ) -> None:
-        self._regions = regions
+    def __init__(self, law: LawAtEnd) -> None:
+        self._law = law
+        self._regions = collect_regions(law.profiles.values())
         self._applicants: dict[str, str] = {}
-        self._registers = registers
+        self._registers = law.scenario.registers
         self._disposals: defaultdict[tuple[str, str], list[Request]] = defaultdict(list)
         self._acquisitions: defaultdict[tuple[str, str], list[Request]] = defaultdict(list)
-        for request in requests:
+        for request in law.requests.values():
             if request.step is not None and isinstance(request.step.act, Register):
                 self._applicants[request.right] = request.step.act.owner
             if request.step is None or request.verb not in {"assign", "license"} or request.outcome == "refused":
@@ -40,7 +38,7 @@ class GrantorHistory:
             if request.is_repetition and request.at_us is None:  # never sent, as after a refusal of the first request
                 continue
             is_further_request = request.is_repetition or request.first_request
-            if is_further_request and registers == "one-title":  # it grants nothing of its own
+            if is_further_request and self._registers == "one-title":  # it grants nothing of its own
                 continue
             grantor, grantee = find_grantor_and_grantee(request.step)
             self._acquisitions[_get_filed_right(request), grantee].append(request)
@@ -64,11 +62,17 @@ class GrantorHistory:
             is_awaited = any(_precedes(grant, dealing) and not _was_entered(grant, dealing) for grant in grants)
             return is_awaited or any(_overtakes(sale, dealing) for sale in sales)
 
-        own_grants = (grant for grant in grants if grant.office == dealing.office and _was_entered(grant, dealing))
+        recording_offices = self._list_recording_offices(dealing)
+        own_grants = (grant for grant in grants if grant.office in recording_offices and _was_entered(grant, dealing))
         recorded_contracts = set(map(_get_contract_id, own_grants))
         if any(_precedes(grant, dealing) and _get_contract_id(grant) not in recorded_contracts for grant in grants):
             return True
         return any(_overtakes(sale, dealing) for sale in self._list_first_visible_entries(sales, dealing))
+
+    def _list_recording_offices(self, dealing: Request) -> list[OfficeId]:
+        """List the offices whose entries the dealing's register shows: its own, and for a designation WIPO's."""
+        part = self._law.find_part(dealing.right, dealing.office)
+        return [dealing.office, INTERNATIONAL_BUREAU] if part and is_designation(part) else [dealing.office]
 
     def _overlaps(self, request: Request, dealing: Request) -> bool:
         """Return whether two requests can concern the same class at the same office."""

@@ -23,7 +23,6 @@ from ipchain.analysis.metrics.refusals import RefusalJudge
 from ipchain.analysis.metrics.targets import Attempt, RequestJudge, Target, judge_targets
 from ipchain.analysis.metrics.transactions import Request, RequestGroup, can_have_transactions, group_requests
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.legal_profile import collect_regions
 from ipchain.scenario.completing.filings import PlannedFilings
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Extend
@@ -73,8 +72,7 @@ class Outcomes:
         ]
         law = LawAtEnd(ledgers, self._link_records)
         judge = RequestJudge(law)
-        regions = collect_regions(office.legal for office in self._scenario.offices)
-        grantors = GrantorHistory(law.requests.values(), self._scenario.registers, regions)
+        grantors = GrantorHistory(law)
         refusals = RefusalJudge(law)
 
         transactions = []

@@ -401,3 +401,38 @@ steps:
 """
 
     assert read_refusals_and_targets(text, "license") == ({"territory-outside-right"}, [("EM", NO), ("JP", NO)])
+
+
+def test_a_licence_that_has_found_its_division_stays_effective_after_its_end():
+    text = """
+ipchain: 1
+title: Bob licenses the class that he has bought, under the name of the whole mark
+offices: [GB, DE]
+parties: [Ann, Bob, Cy]
+steps:
+  - {at: 2026-01-13, register: {right: nova, kind: trade-mark, at_office: GB, owner: Ann, nice_classes: [9, 25]}}
+  - {extend: {right: nova, at_office: GB, to: [DE], route: direct}}
+  - {at: 2027-02-01, assign: {right: nova, at_office: GB, from: Ann, to: Bob, part_of: [25]}}
+  - {at: 2027-03-01, license: {right: nova, at_office: GB, from: Bob, to: Cy, territory: [GB, DE], part_of: [25]}}
+  - {at: 2027-04-01, end-licence: {right: nova/2, at_office: GB, licensee: Cy}}
+"""
+
+    assert read_refusals_and_targets(text, "license") == (set(), [("DE", "effective"), ("GB", "effective")])
+
+
+def test_a_former_owner_whose_purchase_wipo_has_recorded_is_a_stranger_at_a_designated_office():
+    text = """
+ipchain: 1
+title: Bob licenses a mark that he has sold on
+offices: [GB, JP, CN, IB]
+parties: [Ann, Bob, Cy]
+registers: separate
+steps:
+  - {at: 2026-01-13, register: {right: nova, kind: trade-mark, at_office: GB, owner: Ann}}
+  - {extend: {right: nova, at_office: GB, to: [JP, CN], route: madrid}}
+  - {at: 2027-09-01, assign: {right: nova, at_office: IB, from: Ann, to: Bob}}
+  - {at: 2027-10-01, assign: {right: nova, at_office: IB, from: Bob, to: Cy}}
+  - {at: 2027-11-01, license: {right: nova, at_office: CN, from: Bob, to: Ann, territory: [JP, CN]}}
+"""
+
+    assert read_refusals_and_targets(text, "license") == ({"not-owner"}, [])
