@@ -98,6 +98,7 @@ def list_item_remarks(run: RunFacts) -> Iterator[Sentence]:
     questions = (question for question in list_questions(run.scenario) if question.kind == "owner")
     answered_rights = {question.right for question in questions if not question.at_office and not question.as_of}
 
+    earlier_gaps: set[Sentence] = set()  # a division inherits those of its parent
     for items in run.law.registered_items.values():
         mark = normalise_mark(run.law.state.rights[items.right].words)
         original_right_id = items.right.partition("/")[0]  # "mark/1" was split off from "mark"
@@ -106,7 +107,9 @@ def list_item_remarks(run: RunFacts) -> Iterator[Sentence]:
         yield from _describe_lost_classes(run, items)
         yield from _describe_assigned_territories(run, items)
         yield from _describe_separate_assignments(run, items, rights_by_mark[mark])
-        yield from _describe_missing_facts(run, items)
+        gaps = [gap for gap in _describe_missing_facts(run, items) if gap not in earlier_gaps]
+        earlier_gaps.update(gaps)
+        yield from gaps
 
 
 def _describe_missing_facts(run: RunFacts, items: ItemsShown) -> Iterator[Sentence]:

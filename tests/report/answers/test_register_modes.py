@@ -8,6 +8,7 @@ import ipchain
 from ipchain.api.result import reading_of
 from ipchain.interop.certificate_file import read_certificate
 from ipchain.report.answers.figures import get_outcomes
+from ipchain.report.answers.items import list_item_remarks
 from ipchain.report.data.tracks import TrackBuilder
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.loader import parse
@@ -367,3 +368,14 @@ def test_an_unrecorded_sale_by_a_stranger_is_not_the_ground_of_an_owner():
     resale = "{at: 2028-04-01, assign: {right: nova, at_office: EM, from: Cedar, to: Alder, part_of: [9]}}"
     result = run(SALE, RIVAL, resale, record, more=SEPARATE)
     assert not pattern("case-note.ground-unrecorded").search(list_cells(result, "ground")["CN"])
+
+
+@pytest.mark.slow
+def test_a_division_does_not_repeat_the_remarks_of_its_parent():
+    sale = "{at: 2029-03-01, assign: {right: nova, at_office: GB, from: Birch, to: Cedar, territory: [GB]}}"
+
+    _, facts = reading_of(run(*DECISION, sale))
+    remarks = list(list_item_remarks(facts))
+
+    assert any(remark.key == "fact-missing" for remark in remarks)
+    assert len(set(remarks)) == len(remarks)
