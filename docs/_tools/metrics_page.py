@@ -144,6 +144,11 @@ The ledger, or one office (`at_office`), is down in these periods:
 - **No progress:** requests wait inside the quorum, and none is committed for `measure.deadline`.
   Under a fault that disturbs the quorum, such as loss, the ordinary latency of the settings is enough.
 
+A wait at an office with a fault of its own counts for the ledger if it leads, or if the quorum cannot spare it.
+Otherwise it counts only in a failover or beyond `measure.deadline`, while the office is in the
+[core](invariants.md#what-counts-as-a-fault) and no [faulty leader](invariants.md#excuses) excuses it.
+Repeated requests or a slight delay at the only filing office thus hide no stall.
+
 A commit between two waits that each exceed the ordinary latency ends one period and begins the next.
 A ledger that a fault slows to one commit every 3 s thus has a `max` of 3 s, while `total` adds up these waits.
 
