@@ -44,14 +44,25 @@ _RULE_BY_REASON: Final[Mapping[str, _RecordalRule]] = {
 }
 
 
-def compare_effect(
-    event: EffectShown, record: RightState, licence_recordals: LicenceRecordals, book: RecordBook, day: int
-) -> Comparisons:
+class Recordals(NamedTuple):
+    """What the registers have recorded on one right. `deals` has the first recorded deal of each act."""
+
+    licences: LicenceRecordals
+    deals: Mapping[str, Deal]
+
+
+def index_recordals(record: RightState) -> Recordals:
+    """Index a right's recordals once, because a run asks for the effect of each of its acts."""
+    deals = {deal.reference: deal for deal in reversed(record.deals) if deal.is_recorded}
+    return Recordals(map_licence_recordals(record), deals)
+
+
+def compare_effect(event: EffectShown, record: RightState, index: Recordals, book: RecordBook, day: int) -> Comparisons:
     """Compare the effect of an act on this day with the entries, if its right is undivided and was never refiled."""
     if record.is_divided or record.parent_name or record.refilings or event.office in record.pending_designations:
         return
 
-    recordals = licence_recordals.get((event.recorded_at, event.act), [])
+    recordals = index.licences.get((event.recorded_at, event.act), [])
     yield from _compare_end(event, "ended-with-right", book.is_live_on(record, event.office, day))
     if recordals:
         yield from _compare_end(event, "licence-ended", _is_licence_running(recordals, day))
@@ -64,7 +75,7 @@ def compare_effect(
     yield "legal-effect", (event.act, event.has_effect), (event.act, rule.has_effect)
 
     law = book.profiles[event.office]
-    deal = next((deal for deal in record.deals if deal.reference == event.act and deal.is_recorded), None)
+    deal = index.deals.get(event.act)
     if recordals:
         effects = _list_licence_effects(recordals[0], record.kind, law)
         is_recorded = _is_licence_recorded(event, recordals[0], record)

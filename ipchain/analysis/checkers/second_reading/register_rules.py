@@ -103,7 +103,7 @@ class RegisterRules(TrackedGuarantee):
         """For each `verify` step at an up-to-date office, the right's entry count and batches at that time."""
         self._last_register: RegisterShown | None = None
         self._last_names: tuple[tuple[OfficeId, str, str], ...] = ()
-        self._licence_recordals: dict[str, legal_effects.LicenceRecordals] = {}
+        self._recordals: dict[str, legal_effects.Recordals] = {}
         """For the rights whose effects were shown since the last entry."""
 
         self.handlers: Handlers = {
@@ -156,7 +156,7 @@ class RegisterRules(TrackedGuarantee):
 
     def check_before_entry(self, now: Micros, case: EntryContext) -> None:
         """Check that the entry was accepted or refused as the law requires."""
-        self._licence_recordals.clear()
+        self._recordals.clear()
         event = case.event
         record = case.record
         act = case.act
@@ -402,10 +402,10 @@ class RegisterRules(TrackedGuarantee):
             return
         record = self._find_comparable_record(event.office, event.right)
         if record and self._is_final_day_known(now):
-            if record.name not in self._licence_recordals:
-                self._licence_recordals[record.name] = legal_effects.map_licence_recordals(record)
+            if record.name not in self._recordals:
+                self._recordals[record.name] = legal_effects.index_recordals(record)
             for subject, reported, expected in legal_effects.compare_effect(
-                event, record, self._licence_recordals[record.name], self._book, self._calendar_day
+                event, record, self._recordals[record.name], self._book, self._calendar_day
             ):
                 self._check_equal(now, event, subject, reported, expected)
 
