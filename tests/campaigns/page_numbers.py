@@ -89,6 +89,8 @@ def agrees_on_places(effects, value, label):
     for words, names in re.findall(r"([A-Z]?[a-z][a-z ]+) ([A-Z]{2}(?:(?:, | and | or )[A-Z]{2})*)", value):
         result = next((key for word, key in RESULTS_BY_WORD.items() if word in words.lower()), None)
         offices[result].update(re.findall("[A-Z]{2}", names))
+        if "only some" in words.lower():  # and the others are not
+            offices["ineffective_in"].update(re.findall("[A-Z]{2}", names))
     counts = [effects["transactions"]] if effects["transactions"] > 1 else []
     days = [effects["max_days"]] if effects["max_days"] else []
     return (

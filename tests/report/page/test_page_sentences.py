@@ -17,6 +17,7 @@ from ipchain.governance.fit import FollowingTest as FitTest
 from ipchain.governance.tally import CHOICES
 from ipchain.interop.layers import LAYER_OF, Layer, ReasonFamily
 from ipchain.report.answers.model import RegisterState
+from ipchain.report.comparison.summary import LedgerOutcome
 from ipchain.report.data.network import LaneState
 from ipchain.report.data.scorecard import Rating, Workstream
 from ipchain.report.data.story import localize_reason
@@ -142,6 +143,7 @@ CLOSED_LISTS = {
     "failed-limit.{}": ["was", "was-at-least"],
     "page.live-{}": set(get_args(Transport)) - {"simulated"},
     "picture.{}": [
+        "most-offices",
         *CONDITIONS,
         *(key for *_, key in scenes.APPEARANCES_BY_CODE.values() if "." not in key),
     ],
@@ -186,6 +188,8 @@ CLOSED_LISTS = {
         *("office", "filings", "storage", "traffic", "idle", "processor"),
         *("candidate", "need", "finding", "replay"),
     ],
+    "ledger-outcome.{}": get_args(LedgerOutcome),
+    "ledger-outcome.{}-means": get_args(LedgerOutcome),
 }
 """By the form of a key that the page puts together, what it can put in."""
 

@@ -299,6 +299,9 @@ class Reader:
             details = (metrics["downtime"]["detail"] for metrics in all_metrics)
             worst = [detail[match[1]] for detail in details if detail.get(match[1]) == max(detail.values())]
             self.expect_any(line, [[Measured(time_us)] for time_us in worst])
+        elif "The sum of" in line:
+            downtimes = (metrics["downtime"] for metrics in all_metrics)
+            self.expect_any(line, [[downtime["stats"]["count"], measure(downtime, "max")] for downtime in downtimes])
         elif match := re.match(r"  (?:(\S+): )?Load:", line):
             metrics = index_metrics(self.ledgers[match[1] or ""])
             rates = (Measured(metrics[name]["stats"]["mean"]) for name in ("committed_load", "offered_load"))
