@@ -301,7 +301,7 @@ class Reader:
             self.expect_any(line, [[Measured(time_us)] for time_us in worst])
         elif "The sum of" in line:
             downtimes = (metrics["downtime"] for metrics in all_metrics)
-            self.expect_any(line, [[downtime["stats"]["count"], measure(downtime, "max")] for downtime in downtimes])
+            self.expect_any(line, [[downtime["samples"], measure(downtime, "max")] for downtime in downtimes])
         elif match := re.match(r"  (?:(\S+): )?Load:", line):
             metrics = index_metrics(self.ledgers[match[1] or ""])
             rates = (Measured(metrics[name]["stats"]["mean"]) for name in ("committed_load", "offered_load"))
