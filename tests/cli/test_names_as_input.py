@@ -67,7 +67,10 @@ def run_in(folder, text, *options):
 
     def drop_file_details(data):
         # A longer spelling moves the column at which a warning points.
-        return {key: value for key, value in data.items() if key not in {"scenario_sha256", "column"}}
+        kept = {key: value for key, value in data.items() if key not in {"scenario_sha256", "column"}}
+        # A comparison labels its options with the key as it is written.
+        kept.pop("written_settings", None)
+        return kept | {code: kept[code].replace("protocol", "consensus") for code in ("en", "zh") if code in kept}
 
     return json.loads((folder / "runs/latest/summary.json").read_text(), object_hook=drop_file_details)
 
