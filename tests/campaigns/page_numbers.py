@@ -84,7 +84,8 @@ def agrees_on_requests(counts, value, label):
 
 
 def agrees_on_places(effects, value, label):
-    """The random runs have too few offices for a tile to count them instead of naming them."""
+    """A tile names a few offices, and counts many. In the random runs, only a uniform effect has that many."""
+    value = value.replace(f"{len(effects['effective_in'])} jurisdictions", ", ".join(effects["effective_in"]))
     offices = {"effective_in": set(), "ineffective_in": set(), "unknown_in": set()}
     for words, names in re.findall(r"([A-Z]?[a-z][a-z ]+) ([A-Z]{2}(?:(?:, | and | or )[A-Z]{2})*)", value):
         result = next((key for word, key in RESULTS_BY_WORD.items() if word in words.lower()), None)
