@@ -50,6 +50,7 @@ PYTHON = ("ipchain", "libraries", "stdlib")
 UNUSED = re.compile(
     r"/tests/|-linux-|/RECORD$|\.pyi$|\.dist-info/sboms/"
     r"|^ipchain/(cli/|testing/|report/page/\w+/network\.)"
+    r"|^ipchain/(node/(local_network/|(?!__init__|freshness|measured_costs)\w+\.py)|simulator/live/\w+/)"
     r"|^ipchain/tools/((findings|gateway|search|validation)/|\w+/(arguments|command|reproduce|\w+_handler)\.)"
     r"|^(_pyrepl|unittest|xmlrpc|wsgiref|pydoc|pdb|doctest|mailbox|imaplib)[/.]"
     r"|^(bdb|pstats|c?[pP]rofile|trace|pickletools|modulefinder|optparse|plistlib|smtplib|poplib|ftplib|wave)\.py"
@@ -58,8 +59,8 @@ UNUSED = re.compile(
     r"|^(http/(server|cookie)|logging/(config|handlers)|xml/(dom|sax)/)"
 )
 """Files that the browser has no use for: tests, stubs, Linux code, lists of files, the parts of ipchain that only
-commands use, and of the standard library: development tools, modules that are built in, and those for Windows, mail,
-servers and other formats."""
+commands and live offices use, and of the standard library: development tools, modules that are built in, and those for
+Windows, mail, servers and other formats."""
 
 Make = Callable[[Path], None]
 """Writes a part into an empty folder."""

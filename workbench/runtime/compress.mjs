@@ -8,7 +8,7 @@ const pyodide = await loadPyodide();
 const compress = pyodide.runPython(`
 from compression import zstd
 
-OPTIONS = {zstd.CompressionParameter.compression_level: 19, zstd.CompressionParameter.checksum_flag: 1}
+OPTIONS = {zstd.CompressionParameter.compression_level: 22, zstd.CompressionParameter.checksum_flag: 1}
 lambda content: zstd.compress(content.to_bytes(), options=OPTIONS)
 `);
 writeFileSync(file, compress(new Uint8Array(readFileSync(file))).toJs());

@@ -27,7 +27,7 @@ SHIPPED = find_scenario("cable-cut").raw.decode()
 SMALL = "ipchain: 1\ntitle: Small\noffices: [EM, FR, DE]\nduration: 20 s\n"
 ENDLESS = SMALL.replace("20 s", "20 h") + "load: [{register: {kind: trade-mark}, rate: 1 / s}]\n"
 MAX_ZIP_BYTES = 20_000_000
-BYTES_PER_QUESTION = 96_000
+BYTES_PER_QUESTION = 97_000
 """The mean that each question outside CI's sample adds to the zip."""
 
 

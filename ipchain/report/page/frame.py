@@ -256,8 +256,13 @@ def _escape_css(text: str) -> str:
 
 @cache
 def _read_assets(paths: tuple[str, ...]) -> str:
-    folder = files("ipchain.report")
-    return "".join(folder.joinpath(*path.split("/")).read_text(encoding="utf-8") for path in paths)
+    return "".join(map(_read_asset, paths))
+
+
+def _read_asset(path: str) -> str:
+    """Read a script, or a stylesheet without its comments, which every page would repeat."""
+    text = files("ipchain.report").joinpath(*path.split("/")).read_text(encoding="utf-8")
+    return re.sub(r"(?s)/\*.*?\*/\n?", "", text) if path.endswith(".css") else text
 
 
 def _escape_output(value: object) -> object:
