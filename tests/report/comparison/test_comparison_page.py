@@ -223,9 +223,12 @@ def test_whatever_a_writer_writes_is_text(attack):
     changed = re.sub(r"qq(title|description|say|why|meridia|norland)", inside, raw)
     assert changed != raw
     hostile = msgspec.json.decode(changed.encode(), type=ComparisonPageData)
+    # The glossary lists the terms that a page uses, and "</title>" has one.
+    same_terms = raw.replace("qqtitle", "qq title") if "</title>" in attack else raw
+    harmless = msgspec.json.decode(same_terms.encode(), type=ComparisonPageData)
     for language in ("en", "zh"):
         page = render_comparison_page(hostile, language)
-        assert elements(page) == elements(html(language))
+        assert elements(page) == elements(render_comparison_page(harmless, language))
         for _, figure in export_sheet_figures(build_comparison_sheet(hostile, language), language):
             assert {one.tag.partition("}")[2] for one in ET.fromstring(figure).iter()} <= DRAWN
         assert b"\x1b" not in page
