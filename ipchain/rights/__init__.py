@@ -18,11 +18,13 @@ What a register stores
 The law as data
 - An office's law: `legal_profile`, reduced to the values that rules use in `law`.
 - The editions of the ledger's own law, `clauses`; the states of treaties, `treaty_states`.
-- Law that is not known or not simulated: `unknown_law`, `missing_law`, `scope`, `scope_of_effects`.
+- Law that is not known or not simulated: `unknown_law`, `missing_law`, `scope`, `scope_of_effects`,
+  `european_recordal`.
 - Dates and legal grounds: `calendar`, `periods`, `grounds`.
 
 Rules for obtaining and keeping a right
 - Filing: `filing`, `priority`, `earlier_marks`; the Madrid, PCT and Hague `routes`, and `transformation`.
+- A granted European patent in its states: `validation`.
 - Existing rights: `importing`, and the readers of offices' files in `register_files`.
 - Publication, grant and opposition: `challenges`, and the date from which a status is final, `settling`.
 - Renewal, fees and lapse: `maintenance`, `duties`, `accounts`, `payments`, `restoration`.

@@ -31,6 +31,7 @@ from ipchain.rights.parts import open_part
 from ipchain.rights.right import CrossLedgerState, Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
 from ipchain.rights.title import ShareToken, Title, build_sole_title
+from ipchain.rights.view import Owners
 
 Cargo = Literal["extension", "licence", "title"]
 
@@ -357,6 +358,11 @@ def _parse_right(dossier: Dossier) -> Right | None:
         history=(),
         cross_ledger=CrossLedgerState(dossier.filing, "elsewhere"),
     )
+
+
+def build_title(owners: Owners) -> Title | None:
+    """Build a title with one token for each of these owners. Return None if their shares make no whole."""
+    return parse_title(tuple((number, 1, *owner) for number, owner in enumerate(owners, 1)))
 
 
 def parse_title(flat_title: FlatTitle) -> Title | None:

@@ -23,6 +23,7 @@ from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, UnrecordableLicence
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.receipt import Receipt
+from ipchain.rights.treaty_states import TIME_TO_VALIDATE
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.steps import Assign, Disclose, OnDeposit, Recognise, Step, Verify
 from ipchain.sentences.catalogue import ENGLISH, get_template
@@ -55,6 +56,8 @@ def _describe_ledger_reason(run: RunFacts, step: Step, code: str, office: Office
     if entry is not None:
         facts |= _collect_entry_details(run, step, entry)
 
+    if grounds is not None and grounds.office:
+        facts["cited_office"] = run.names.office(grounds.office)
     if code == "receipt-too-old" and office in run.all_profiles:
         facts["limit"] = format_legal_term(run.all_profiles[office].legal.dated_by.at_most or DEFAULT_RECEIPT_LIMIT)
 
@@ -71,6 +74,8 @@ def _describe_ledger_reason(run: RunFacts, step: Step, code: str, office: Office
         variants.append(grounds.kind.value)
     elif code == "licence-not-recordable" and grounds is not None:
         variants += _classify_unrecordable_licence(grounds)
+    elif code == "route-not-offered" and grounds is not None and TIME_TO_VALIDATE in grounds.missing_paths:
+        variants.append("validation-unknown")
     elif grounds is not None:
         variants.append(grounds.clause.name)
 

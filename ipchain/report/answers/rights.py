@@ -235,6 +235,8 @@ def describe_opposition_modes(run: RunFacts, right: str) -> Sentence:
     """Describe which offices allow opposition before registration, which after it, and which not at all."""
     names_by_mode: dict[str, list[Sentence]] = {}
     for life_cycle in list_life_cycles_by_register(run, right):
+        if run.law.state.rights[life_cycle.right].find_validated_part(life_cycle.office):
+            continue  # it is opposed at the EPO
         office_name = run.names.office_with_caveat(life_cycle.office, unverified=life_cycle.confidence == "unverified")
         names_by_mode.setdefault(life_cycle.mode, []).append(office_name)
 

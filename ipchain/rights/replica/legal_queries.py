@@ -5,9 +5,11 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from functools import partial
 
+from msgspec.structs import replace
+
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.rights import clauses, priority
+from ipchain.rights import clauses, european_recordal, priority
 from ipchain.rights.accounts import DutyAccount, list_accounts
 from ipchain.rights.calendar import is_ordinal
 from ipchain.rights.certificates import find_outdated_reason, list_rights_sharing_goods
@@ -32,6 +34,7 @@ from ipchain.rights.right_view import build_right_view
 from ipchain.rights.scope import limit_view_by_absences, limit_view_by_links, limit_view_by_treaties
 from ipchain.rights.settling import LifeCycleView
 from ipchain.rights.shared_notice import add_publication_days, counts_entries_as_notice
+from ipchain.rights.treaty_states import EPO, VALIDATION
 from ipchain.rights.unrecorded_changes import find_last_transfer
 from ipchain.rights.view import RightView
 
@@ -56,9 +59,12 @@ class LegalQueries:
         if not self._store.law.has(clauses.RANK):
             return view
         if self._store.law.has_one_title:
-            return self.add_law_to_view(view, day)
-        profiles = self._store.law.profiles
-        return add_law_of_each_register(view, self, profiles, day)
+            view = self.add_law_to_view(view, day)
+        else:
+            view = add_law_of_each_register(view, self, self._store.law.profiles, day)
+        if not stored_right.is_validated:
+            return view
+        return european_recordal.limit_owners(view, stored_right, self._dealings.list_lineage_dealings(stored_right.id))
 
     def build_present_view(self, right: RightId, on: date) -> RightView | None:
         """Build the view for someone who asks this copy now. It also hides the offices that may not write at present.
@@ -111,8 +117,14 @@ class LegalQueries:
         that has ended since its entry has the effect that it had until then.
         """
         if self._store.law.has_one_title:
-            return self._effects.list_effects(office, on, flaws, ended_at_entry)
+            views = self._effects.list_effects(office, on, flaws, ended_at_entry)
+        else:
+            views = self._list_own_effects(office, on, flaws, ended_at_entry)
+        return tuple(european_recordal.limit_effects(views, self._store.rights.get, self.list_family_dealings))
 
+    def _list_own_effects(
+        self, office: OfficeId, on: date, flaws: Mapping[str, str] | None, ended_at_entry: EndedAtEntry | None
+    ) -> tuple[EffectView, ...]:
         office_acts = [act for _, act in self._store.acts_by_office.list_for(office)]
         places = {act.reference: place for place, act in enumerate(office_acts)}
         rights = filter(None, map(self._store.rights.get, dict.fromkeys(act.action.right for act in office_acts)))
@@ -134,8 +146,18 @@ class LegalQueries:
                 continue
             cycle = LIFE_CYCLE_TABLES[stored_right.kind][opposition.mode.value]
             if part.cycle is cycle or part.cycle is get_import_table(cycle):
-                return build_life_view(office, stored_right, profiles[office], max(on, self._store.today))
+                view = build_life_view(office, stored_right, profiles[office], max(on, self._store.today))
+                return self._add_european_opposition(view, on) if view and part.route == VALIDATION else view
         return None
+
+    def _add_european_opposition(self, view: LifeCycleView, on: date) -> LifeCycleView | None:
+        """Give a validated part the opposition at the EPO in place of the state's own (EPC Art. 99(2))."""
+        family = list_family(self._store.rights[view.right], self._store.rights.get)
+        histories = (self.build_status_history(member.id, EPO, on) for member in family)
+        european_view = next(filter(None, histories), None)
+        if european_view is None:
+            return None
+        return replace(european_view, office=view.office, right=view.right, stays=view.stays, route=VALIDATION)
 
     def find_curing_assignment(self, name: RightId, office: OfficeId, on: date) -> str:
         """Find the assignment that may have saved the priority that the right lost at this office. Empty if none."""

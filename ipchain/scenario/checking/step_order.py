@@ -98,7 +98,7 @@ def _check_territory(
             message = f"the right '{right}' does not reach {leaf.text}"
             advice = f"it reaches {format_short_list(offices)}; extend it first"
             if EPO in offices and leaf.text in EUROPEAN_PATENT_STATES:
-                advice = "the national effect of a European patent is outside the simulator's scope; write EP"
+                advice = "validate the granted patent first, with 'extend' at EP; to license the application, write EP"
             report.add("E407", leaf.position, message, advice)
 
 
