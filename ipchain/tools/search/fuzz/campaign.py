@@ -33,8 +33,9 @@ from ipchain.tools.search.fuzz.coverage import (
     list_situations_reached,
     list_unused_refusals,
 )
+from ipchain.tools.search.fuzz.european_stories import draw_european_story
 from ipchain.tools.search.fuzz.guidance import Lineage, draw_variant
-from ipchain.tools.search.fuzz.law import LAW_TARGET, build_law_checkers, execute_story
+from ipchain.tools.search.fuzz.law import EPC_TARGET, LAW_TARGET, LAW_TARGETS, build_law_checkers, execute_story
 from ipchain.tools.search.fuzz.ledgers import LEDGERS_TARGET, draw_multi_ledger_schedule, shows_known_hash_lock_flaw
 from ipchain.tools.search.fuzz.overlay import DRAWN_FAULT_PREFIX, with_random_faults
 from ipchain.tools.search.fuzz.schedule import (
@@ -114,7 +115,7 @@ class Played:
 
 def is_model(target: str) -> bool:
     """Return whether the target is a protocol (built in or a plugin), `ledgers` or `law`, rather than a scenario."""
-    return target in {*MODELS, LEDGERS_TARGET, LAW_TARGET} or names_plugin(target)
+    return target in {*MODELS, LEDGERS_TARGET, *LAW_TARGETS} or names_plugin(target)
 
 
 def schedule_of(
@@ -126,7 +127,7 @@ def schedule_of(
     Byzantine offices if the model tolerates them. `draw` is the version of the generator.
     """
     schedule = _draw_for_target(target, seed, cells, liars=liars, draw=draw)
-    has_replicas = target != LAW_TARGET
+    has_replicas = target not in LAW_TARGETS
     if draw == "latest" and has_replicas and _executes_independently(seed):
         return replace(schedule, independent_execution=True)
     return schedule
@@ -145,6 +146,8 @@ def _draw_for_target(target: str, seed: int, cells: Sequence[CellCoordinates], *
         return draw_multi_ledger_schedule(seed, get_law_of_draw(draw))
     if target == LAW_TARGET:
         return draw_story_schedule(seed, draw)
+    if target == EPC_TARGET:
+        return draw_european_story(seed)
     if names_plugin(target):
         plugin_scenario = load_protocol_scenario(target)
         schedule = _draw_for_model(plugin_scenario.consensus.model, seed, liars=liars, draw=draw)
@@ -301,7 +304,7 @@ def play_alone(scenario: Scenario) -> Played:
 
 def play_for(target: str, scenario: Scenario, signatures: Signatures = "ideal") -> Played:
     """Run a schedule as the fuzzer does for this target: without consensus for `law`, and otherwise in full."""
-    return play_alone(scenario) if target == LAW_TARGET else play(scenario, signatures)
+    return play_alone(scenario) if target in LAW_TARGETS else play(scenario, signatures)
 
 
 def find_violations(
@@ -318,7 +321,8 @@ def find_violations(
 
     Args:
         target: A protocol such as `"raft"`, a plugin's protocol, `"ledgers"` for linked ledgers, `"law"` for the
-            rules on rights, or the name or path of a scenario to which random faults are added.
+            rules on rights, `"law-epc"` for those on European patents, or the name or path of a scenario to which
+            random faults are added.
         seeds: The seeds, which are run in order.
         stop_at_first: Stop after the first schedule that violates a check.
         signatures: `"ideal"` or `"ed25519"`.

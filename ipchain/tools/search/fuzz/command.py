@@ -61,7 +61,7 @@ from ipchain.tools.search.fuzz.hash_seeds import (
     send_first_schedule,
     start_hash_seed_worker,
 )
-from ipchain.tools.search.fuzz.law import LAW_TARGET, shrink_story
+from ipchain.tools.search.fuzz.law import EPC_TARGET, LAW_TARGET, LAW_TARGETS, shrink_story
 from ipchain.tools.search.fuzz.ledgers import LEDGERS_TARGET
 from ipchain.tools.search.fuzz.options import FuzzOptions
 from ipchain.tools.search.fuzz.overlay import is_kept
@@ -95,13 +95,15 @@ def run_campaign(target: str, *, search: FuzzOptions, output: OutputOptions) -> 
     if not seeds:
         print(f"no seed of {search.seeds or 'these'} is in the shard {search.shard}", file=sys.stderr)
         return Exit.NOTHING_TO_RUN
-    if target == LAW_TARGET and (search.guided or not is_at_least(search.generator_version, 3)):
+    if target == EPC_TARGET and search.generator_version != LATEST_DRAW:
+        raise UsageError(f"--generator {search.generator_version} generates no European patents; remove it")
+    if target in LAW_TARGETS and (search.guided or not is_at_least(search.generator_version, 3)):
         option = (
             "--guided varies faults"
             if search.guided
             else f"--generator {search.generator_version} generates no legal scenarios"
         )
-        raise UsageError(f"{option}, and '{LAW_TARGET}' runs scenarios without faults; remove it")
+        raise UsageError(f"{option}, and '{target}' runs scenarios without faults; remove it")
 
     cells = _select_cells(target, search.cell_filters)
     # Report an invalid scenario before the first run.
@@ -228,7 +230,7 @@ def _format_progress(campaign: Campaign, planned_count: int | None) -> str:
 
 
 def _format_schedule_count(campaign: Campaign, count: int) -> str:
-    noun = "scenario" if campaign.target == LAW_TARGET else "schedule"
+    noun = "scenario" if campaign.target in LAW_TARGETS else "schedule"
     return f"1 {noun}" if count == 1 else f"{count:,} {noun}s"
 
 
@@ -329,7 +331,7 @@ def _run_schedules(
 
 
 def _choose_batch_size(target: str, *, uses_workers: bool) -> int:
-    if target == LAW_TARGET:
+    if target in LAW_TARGETS:
         return 10
     if target not in MODELS:
         return 2
@@ -465,7 +467,7 @@ def _report_violations(
             if schedule.plugins:
                 raise make_nondeterminism_error(result.seed)
             raise AssertionError(f"seed {result.seed} left two different traces: {result.digest}, {rerun.digest}")
-        if target == LAW_TARGET:
+        if target in LAW_TARGETS:
             schedule = shrink_story(schedule, partial(_fails_alike, result, search))
 
     file = _save_schedule(target, schedule, result.seed, result.broken, search)
@@ -566,7 +568,7 @@ def _print_totals(campaign: Campaign, record: dict[str, object], planned_count: 
     if shard:
         subject += f", shard {shard}"
 
-    if campaign.target == LAW_TARGET:
+    if campaign.target in LAW_TARGETS:
         workload = ", ".join(f"{count:,} {name.replace('_', ' ')}" for name, count in campaign.counts.items())
     else:
         workload = f"{campaign.messages:,} messages, {record['simulated_s']:,} s simulated"

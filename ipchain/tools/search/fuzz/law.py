@@ -31,7 +31,9 @@ from ipchain.scenario.sections.steps import Register, Step
 from ipchain.scenario.standalone_registers import StandaloneRegisters
 
 LAW_TARGET: Final = "law"
-"""The target of `ipchain fuzz` that makes this search."""
+EPC_TARGET: Final = "law-epc"
+LAW_TARGETS: Final = (LAW_TARGET, EPC_TARGET)
+"""The targets of `ipchain fuzz` that make this search: in any rights, or in validated European patents."""
 
 
 def build_law_checkers(

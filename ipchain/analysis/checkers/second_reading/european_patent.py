@@ -1,0 +1,100 @@
+"""Tracks a granted European patent in its states, since the edition 2027-07.
+
+A validated part is a national patent with the European dates (EPC Art. 2(2), 63, 64, 66), so the national rules judge
+it. Only opposition and revocation stay with the EPO (Art. 68, 99, 105a). A sale for some states moves their parts into
+a division, so the EPO's part and the validated ones are looked up in the whole family. Days are date ordinals.
+"""
+
+from typing import Final
+
+from ipchain.analysis.checkers.second_reading import periods
+from ipchain.analysis.checkers.second_reading.contract_history import list_descendants
+from ipchain.analysis.checkers.second_reading.legal_days import NEVER, find_day_after_period
+from ipchain.analysis.checkers.second_reading.record import (
+    LIVE_STATES,
+    PENDING_STATES,
+    VALIDATION_ROUTE,
+    EntryContext,
+    RecordBook,
+    RightState,
+    TrackedPart,
+)
+from ipchain.foundation.names import OfficeId
+from ipchain.rights import actions as acts
+from ipchain.rights import clauses
+from ipchain.rights.legal_profile import Kind, Term
+from ipchain.rights.treaty_states import EPO
+
+_GRANTED_STATES: Final = LIVE_STATES - PENDING_STATES
+
+
+def is_validation(act: acts.Extend, case: EntryContext) -> bool:
+    """Return whether this extension validates a patent: it is made at the EPO after the grant, by no other route."""
+    is_granted = case.office == EPO and case.kind is Kind.PATENT and case.state_before in _GRANTED_STATES
+    return is_granted and act.route in {"", VALIDATION_ROUTE} and case.book.has_clause(clauses.VALIDATION)
+
+
+def list_family(record: RightState, book: RecordBook) -> list[RightState]:
+    """List the right as it was filed, and all its divisions."""
+    return list_descendants(book.records.get(record.name.partition("/")[0], record), book)
+
+
+def find_european_record(record: RightState, book: RecordBook) -> RightState | None:
+    """Find the division that has the EPO's part. Return None if none does, or if its periods are unknown."""
+    return next((member for member in list_family(record, book) if member.get_dates(EPO)), None)
+
+
+def offers_validation(state: OfficeId, book: RecordBook) -> bool:
+    """Return whether this state is on the ledger, and its file says how a patent is validated there."""
+    return state in book.profiles and book.laws[state].value("validation.within") is not None
+
+
+def find_validation_end(state: OfficeId, case: EntryContext) -> int:
+    """Find the first day that is too late to validate in this state (Art. 65(1)). `NEVER` without a known limit."""
+    law = case.book.laws[state]
+    limit = law.value("validation.within")
+    european = find_european_record(case.record, case.book)
+    dates = european.get_dates(EPO) if european else None
+    if dates is None or not isinstance(limit, Term):
+        return NEVER
+    return find_day_after_period(dates.registration_day, limit, law.closing_days)
+
+
+def open_part(case: EntryContext) -> None:
+    """Give a part that a state has just opened the European dates, and the European fate if that is a revocation."""
+    record = case.record
+    european = find_european_record(record, case.book)
+    dates = european.get_dates(EPO) if european else None
+    if european is None or dates is None:
+        record.stop_tracking("periods-unknown")
+        return
+
+    case.part.filing_day = dates.filing_day
+    case.part.priority_day = european.find_rank_day(EPO)
+    periods.begin_validated_periods(dates, case)
+    if european.parts[EPO].is_void:
+        _make_void(case.part, case.day)
+
+
+def apply_revocation(act: acts.Action, case: EntryContext) -> None:
+    """Void the patent in every state, if this accepted entry revokes it at the EPO (Art. 68, 99(2), 105b(3))."""
+    if case.office != EPO or case.kind is not Kind.PATENT or not case.book.has_clause(clauses.CENTRAL_REVOCATION):
+        return
+    subject = case.decision_subject
+    is_upheld = isinstance(act, acts.Decide) and act.upheld and subject is not None and subject.first.ground != "title"
+    is_requested = isinstance(act, acts.Surrender) and case.state_before in _GRANTED_STATES
+    if not (is_upheld or is_requested):
+        return
+
+    for member in list_family(case.record, case.book):
+        for office, part in member.parts.items():
+            if office == EPO or part.route == VALIDATION_ROUTE:
+                _make_void(part, case.day)
+
+
+def _make_void(part: TrackedPart, day: int) -> None:
+    part.state = "ceased"
+    part.is_revoked = part.is_void = True
+    if part.dates is not None:
+        part.dates.stage = ""
+        part.dates.termination_day = min(part.dates.termination_day, day)

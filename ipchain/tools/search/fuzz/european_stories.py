@@ -1,0 +1,174 @@
+"""Draw a story of a European patent that is granted and validated, from the ordinary steps of a patent's life.
+
+It has no backdating, award of the title or correction. The story keeps only a rough note of who owns what, so some of
+its requests are refused. Its days cluster around the ends of periods.
+"""
+
+import json
+from datetime import date, timedelta
+from typing import Final
+
+from ipchain.foundation.random_streams import RandomStream
+from ipchain.rights.calendar import add_term
+from ipchain.rights.legal_profile import Term
+from ipchain.rights.treaty_states import EPO
+from ipchain.scenario.loader import parse
+from ipchain.scenario.model import Scenario
+
+_STATES: Final = ("CH", "DE", "EE", "FR", "GB", "IT", "LT", "MT", "NO", "PL")
+_OWNERS: Final = ("Alder", "Birch", "Cedar")
+_DAY: Final = timedelta(days=1)
+
+
+def draw_european_story(seed: int) -> Scenario:
+    """Draw the story of this seed. Half of all stories have a title for each register."""
+    rng = RandomStream(seed, "fuzz:european")
+    story = _Story(rng)
+    story.add_application()
+    story.add_granted_patent()
+    document = {
+        "ipchain": 1,
+        "title": f"A European patent, seed {seed}",
+        "seed": seed,
+        "calendar": story.filed_on.isoformat(),
+        "consensus": "hub",
+        "registers": rng.choose(("one-title", "one-title", "separate", "cross-checked")),
+        "offices": sorted({EPO, story.origin, *story.states}),
+        "parties": [*_OWNERS, "Licensee", "Bank", "Rival"],
+        "steps": story.steps,
+        "expect": [{"always": "due-dates"}],
+    }
+    scenario, problems = parse(json.dumps(document), f"drawn-law-epc-{seed}")
+    assert scenario is not None, problems
+    return scenario
+
+
+class _Story:
+    """The steps drawn so far, as a scenario file has them."""
+
+    def __init__(self, rng: RandomStream) -> None:
+        self.states = sorted({rng.choose(("DE", "FR", "GB")), *rng.sample(_STATES, rng.between(2, 4))})
+        self.origin = rng.choose((EPO, EPO, EPO, "US", "US", self.states[0]))
+        self.filed_on = date(2026, 1, 1) + rng.below(730) * _DAY
+        self.steps: list[dict[str, object]] = []
+        self._rng = rng
+        self._today = self.filed_on
+        self._owners: dict[str, str] = {EPO: _OWNERS[0]}
+        """The last buyer at the EPO, and in each state that a validation has named."""
+        self._paying_states = rng.sample(self.states, rng.below(3))
+        """The states whose fees are paid in steps. All other fees count as paid."""
+
+    def add_application(self) -> None:
+        """File at the EPO or enter its regional phase, deal in the application, and grant it."""
+        rng = self._rng
+        self._add("register", self.origin, kind="patent", owner=_OWNERS[0])
+        if self.origin != EPO:
+            self._jump_to(self._today + rng.between(1, 900) * _DAY)
+            self._add("extend", self.origin, to=[EPO])
+        for _ in range(rng.below(3)):
+            self._jump_to(self._today + rng.between(1, 200) * _DAY)
+            rng.choose((self._sell, self._license, self._pledge))(EPO)
+
+        anniversary = add_term(self.filed_on, Term(years=rng.between(4, 6)))
+        self._jump_to(anniversary + rng.choose((-40, -1, 0, 1, 10, 100, 200)) * _DAY)
+        self._add("grant", EPO)
+
+    def add_granted_patent(self) -> None:
+        """Validate the patent in one or two requests, between other acts, and perhaps outlive its term."""
+        rng = self._rng
+        granted_on = self._today
+        if rng.happens(1, 3):
+            self._jump_to(granted_on + rng.below(20) * _DAY)
+            rng.choose((self._sell, self._sell, self._sell, self._challenge))(EPO)
+        time_limit = add_term(granted_on, Term(months=3))
+        self._jump_to(time_limit + rng.choose((-60, -60, -30, -1, 0, 0, 1, 2, 3, 300)) * _DAY)
+        self._validate(rng.sample(self.states, len(self.states) - rng.below(2)))
+
+        acts = (
+            self._sell, self._sell, self._sell_states, self._record, self._record, self._license, self._pledge,
+            self._challenge, self._challenge, self._pay,
+        )  # fmt: skip
+        opposition_end = add_term(granted_on, Term(months=9))
+        for _ in range(rng.between(4, 16)):
+            day = self._today + rng.choose((0, 1, 10, 30, 60, 300)) * _DAY
+            if self._today < opposition_end < day:
+                day = opposition_end + rng.between(-1, 2) * _DAY
+            self._jump_to(day)
+            office = rng.choose((EPO, *self._owners))
+            if rng.happens(1, 25):
+                self._add("surrender", office)
+            elif rng.happens(1, 15):
+                self._validate([rng.choose(self.states)])
+            else:
+                rng.choose(acts)(office)
+
+        if rng.happens(1, 4):
+            self._jump_to(add_term(self.filed_on, Term(years=20)) + rng.between(-1, 1) * _DAY)
+
+    def _validate(self, states: tuple[str, ...] | list[str]) -> None:
+        # A right has one part at each office, so a request that names the office of the first filing fails whole.
+        if len(states) > 1 and self._rng.happens(7, 8):
+            states = [state for state in states if state != self.origin]
+        route = {"route": "validation"} if self._rng.happens(1, 3) else {}
+        self._add("extend", EPO, to=sorted(states), **route)
+        self._owners = dict.fromkeys(states, self._owners[EPO]) | self._owners
+
+    def _draw_territory(self, office: str) -> list[str]:
+        """Draw this office and perhaps another, of those with the same owner."""
+        offices = [code for code, owner in self._owners.items() if owner == self._owners[office] and code != EPO]
+        return sorted({office, self._rng.choose(offices or [office])})
+
+    def _sell(self, office: str, territory: list[str] | None = None) -> None:
+        """Sell the seller's states, or these, and submit the contract to this office and perhaps to others."""
+        rng = self._rng
+        seller = self._owners[office]
+        buyer = rng.choose([party for party in _OWNERS if party != seller])
+        sold_offices = territory or [code for code, owner in self._owners.items() if owner == seller]
+        terms: dict[str, object] = {"from": seller, "to": buyer, "contract": f"sale-{len(self.steps)}"}
+        if territory:
+            terms["territory"] = territory
+        for register in dict.fromkeys((office, *rng.sample(sold_offices, rng.below(len(sold_offices))))):
+            self._add("assign", register, **terms)
+        self._owners |= dict.fromkeys(sold_offices, buyer)
+
+    def _sell_states(self, office: str) -> None:
+        if office != EPO:
+            self._sell(office, self._draw_territory(office))
+
+    def _record(self, office: str) -> None:
+        self._add("record", office)
+
+    def _license(self, office: str) -> None:
+        parties = {"from": self._owners[office], "to": "Licensee"}
+        self._add("license", office, **parties, territory=self._draw_territory(office))
+
+    def _pledge(self, office: str) -> None:
+        self._add("pledge", office, **{"from": self._owners[office], "to": "Bank"})
+
+    def _challenge(self, office: str) -> None:
+        """Oppose the patent, mostly at the EPO, or ask a state to declare it invalid. Half are decided at once."""
+        rng = self._rng
+        if office == EPO or rng.happens(1, 4):
+            self._add("oppose", office, by="Rival")
+        else:
+            self._add("challenge", office, by="Rival", ground="invalidity")
+        if rng.happens(1, 2):
+            self._jump_to(self._today + rng.between(1, 400) * _DAY)
+            self._add("decide", office, upheld=rng.happens(1, 2))
+
+    def _pay(self, _office: str) -> None:
+        """Pay the next annual fee: around the anniversary, or around the end of its grace period."""
+        anniversaries = (add_term(self.filed_on, Term(years=years)) for years in range(1, 50))
+        due_on = next(day for day in anniversaries if day >= self._today)
+        if self._paying_states:
+            self._jump_to(due_on + self._rng.choose((-20, 0, 0, 20, 182, 200)) * _DAY)
+        for state in self._paying_states:
+            self._add("pay", state, **{"for": "annual-fee"})
+
+    def _jump_to(self, day: date) -> None:
+        if day > self._today:
+            self.steps.append({"jump": day.isoformat()})
+            self._today = day
+
+    def _add(self, verb: str, office: str, **keys: object) -> None:
+        self.steps.append({verb: {"right": "pump", "at_office": office, **keys}})
