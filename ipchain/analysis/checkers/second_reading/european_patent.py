@@ -72,6 +72,7 @@ def open_part(case: EntryContext) -> None:
     case.part.filing_day = dates.filing_day
     case.part.priority_day = european.find_rank_day(EPO)
     periods.begin_validated_periods(dates, case)
+    periods.update_lapse_day(case.book, record, case.office)  # a fee may have been missed before the request
     if european.parts[EPO].is_void:
         _make_void(case.part, case.day)
 

@@ -226,7 +226,7 @@ def find_last_day(record: RightState, office: OfficeId, day: int) -> str | None:
     if dates is None or part is None:
         return None
     if part.is_void:
-        return format_iso_day(dates.filing_day - 1)
+        return format_iso_day(part.filing_day - 1)
     if part.state not in LIVE_STATES or part.is_revoked:
         return None
     if dates.international_registration or office in record.pending_designations:  # a designation

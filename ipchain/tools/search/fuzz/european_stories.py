@@ -16,6 +16,7 @@ from ipchain.scenario.loader import parse
 from ipchain.scenario.model import Scenario
 
 _STATES: Final = ("CH", "DE", "EE", "FR", "GB", "IT", "LT", "MT", "NO", "PL")
+_STATES_WITHOUT_LIMIT: Final = ("CH", "DE", "FR", "GB")
 _OWNERS: Final = ("Alder", "Birch", "Cedar")
 _DAY: Final = timedelta(days=1)
 
@@ -47,7 +48,7 @@ class _Story:
     """The steps drawn so far, as a scenario file has them."""
 
     def __init__(self, rng: RandomStream) -> None:
-        self.states = sorted({rng.choose(("DE", "FR", "GB")), *rng.sample(_STATES, rng.between(2, 4))})
+        self.states = sorted({*rng.sample(_STATES_WITHOUT_LIMIT, 2), *rng.sample(_STATES, rng.between(1, 3))})
         self.origin = rng.choose((EPO, EPO, EPO, "US", "US", self.states[0]))
         self.filed_on = date(2026, 1, 1) + rng.below(730) * _DAY
         self.steps: list[dict[str, object]] = []
@@ -57,6 +58,7 @@ class _Story:
         """The last buyer at the EPO, and in each state that a validation has named."""
         self._paying_states = rng.sample(self.states, rng.below(3))
         """The states whose fees are paid in steps. All other fees count as paid."""
+        self._fees_paid_until = self.filed_on
 
     def add_application(self) -> None:
         """File at the EPO or enter its regional phase, deal in the application, and grant it."""
@@ -72,46 +74,51 @@ class _Story:
         anniversary = add_term(self.filed_on, Term(years=rng.between(4, 6)))
         self._jump_to(anniversary + rng.choose((-40, -1, 0, 1, 10, 100, 200)) * _DAY)
         self._add("grant", EPO)
+        self._fees_paid_until = self._today
 
     def add_granted_patent(self) -> None:
-        """Validate the patent in one or two requests, between other acts, and perhaps outlive its term."""
+        """Validate the patent around the time limit, go on with random acts, and perhaps outlive its term."""
         rng = self._rng
         granted_on = self._today
         if rng.happens(1, 3):
             self._jump_to(granted_on + rng.below(20) * _DAY)
-            rng.choose((self._sell, self._sell, self._sell, self._challenge))(EPO)
+            self._sell(EPO)
         time_limit = add_term(granted_on, Term(months=3))
-        self._jump_to(time_limit + rng.choose((-60, -60, -30, -1, 0, 0, 1, 2, 3, 300)) * _DAY)
-        self._validate(rng.sample(self.states, len(self.states) - rng.below(2)))
+        self._jump_to(time_limit + rng.choose((-60, -60, -60, -30, -1, 0, 0, 1, 3, 300)) * _DAY)
+
+        # One state without the fact, or with the first filing, would make the whole request fail.
+        states = [state for state in self.states if state not in {"MT", self.origin}]
+        self._validate(states[rng.below(2) :] or states)
+        if self._today > time_limit:
+            self._owners = {code: owner for code, owner in self._owners.items() if code in {EPO, *_STATES_WITHOUT_LIMIT}}
 
         acts = (
-            self._sell, self._sell, self._sell_states, self._record, self._record, self._license, self._pledge,
-            self._challenge, self._challenge, self._pay,
-        )  # fmt: skip
+            *[self._sell, self._sell_states, self._record, self._license, self._pledge, self._challenge] * 3,
+            self._surrender,
+            lambda _office: self._validate([rng.choose(self.states)]),
+        )
         opposition_end = add_term(granted_on, Term(months=9))
         for _ in range(rng.between(4, 16)):
             day = self._today + rng.choose((0, 1, 10, 30, 60, 300)) * _DAY
             if self._today < opposition_end < day:
                 day = opposition_end + rng.between(-1, 2) * _DAY
-            self._jump_to(day)
-            office = rng.choose((EPO, *self._owners))
-            if rng.happens(1, 25):
-                self._add("surrender", office)
-            elif rng.happens(1, 15):
-                self._validate([rng.choose(self.states)])
-            else:
-                rng.choose(acts)(office)
+            self._pay_fees_until(day)
+            is_at_epo = rng.happens(1, 3 if self._today <= opposition_end else 10)
+            rng.choose(acts)(EPO if is_at_epo else rng.choose(tuple(self._owners)))
 
-        if rng.happens(1, 4):
+        if rng.happens(1, 6):
+            self._surrender(EPO)
+            self._record(rng.choose(self.states))
+        elif rng.happens(1, 3):
             self._jump_to(add_term(self.filed_on, Term(years=20)) + rng.between(-1, 1) * _DAY)
 
-    def _validate(self, states: tuple[str, ...] | list[str]) -> None:
-        # A right has one part at each office, so a request that names the office of the first filing fails whole.
-        if len(states) > 1 and self._rng.happens(7, 8):
-            states = [state for state in states if state != self.origin]
+    def _validate(self, states: list[str]) -> None:
         route = {"route": "validation"} if self._rng.happens(1, 3) else {}
-        self._add("extend", EPO, to=sorted(states), **route)
+        self._add("extend", EPO, to=states, **route)
         self._owners = dict.fromkeys(states, self._owners[EPO]) | self._owners
+
+    def _surrender(self, office: str) -> None:
+        self._add("surrender", office)
 
     def _draw_territory(self, office: str) -> list[str]:
         """Draw this office and perhaps another, of those with the same owner."""
@@ -153,17 +160,21 @@ class _Story:
         else:
             self._add("challenge", office, by="Rival", ground="invalidity")
         if rng.happens(1, 2):
-            self._jump_to(self._today + rng.between(1, 400) * _DAY)
+            self._pay_fees_until(self._today + rng.between(1, 400) * _DAY)
             self._add("decide", office, upheld=rng.happens(1, 2))
 
-    def _pay(self, _office: str) -> None:
-        """Pay the next annual fee: around the anniversary, or around the end of its grace period."""
-        anniversaries = (add_term(self.filed_on, Term(years=years)) for years in range(1, 50))
-        due_on = next(day for day in anniversaries if day >= self._today)
-        if self._paying_states:
-            self._jump_to(due_on + self._rng.choose((-20, 0, 0, 20, 182, 200)) * _DAY)
-        for state in self._paying_states:
-            self._add("pay", state, **{"for": "annual-fee"})
+    def _pay_fees_until(self, day: date) -> None:
+        """Go to this day or beyond, and pay most annual fees on the way: around their day, or after six months."""
+        anniversaries = [add_term(self.filed_on, Term(years=years)) for years in range(1, 21)]
+        for due_on in anniversaries:
+            if not self._paying_states or not self._fees_paid_until <= due_on <= day:
+                continue
+            self._jump_to(due_on + self._rng.choose((-20, 0, 0, 0, 20, 20, 182, 200)) * _DAY)
+            self._fees_paid_until = due_on + _DAY
+            for state in self._paying_states:
+                if self._rng.happens(7, 8):
+                    self._add("pay", state, **{"for": "annual-fee"})
+        self._jump_to(day)
 
     def _jump_to(self, day: date) -> None:
         if day > self._today:

@@ -21,6 +21,7 @@ from ipchain.foundation.names import Height
 from ipchain.foundation.trace import BlockCommitted, CalendarJumped, Event, LedgerShown
 from ipchain.office.trace_events import build_entry_event
 from ipchain.rights.clauses import RESOLVED_SCOPE
+from ipchain.rights.effect_events import build_effect_event
 from ipchain.rights.family import walk_family
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.describing.writer import dump_canonical_yaml, dump_editable_yaml
@@ -74,6 +75,7 @@ def execute_story(scenario: Scenario) -> Iterator[Event]:
             yield from build_right_events(first_office, view)
     for office in offices:
         yield from build_own_register_events(office, registers, rights, executor.today)
+        yield from map(build_effect_event, registers.list_effects(office, executor.today))
     yield from (build_deposit_event(first_office, deposit) for deposit in registers.deposits.values())
 
 
