@@ -8,12 +8,13 @@ a division, so the EPO's part and the validated ones are looked up in the whole 
 from typing import Final
 
 from ipchain.analysis.checkers.second_reading import periods
-from ipchain.analysis.checkers.second_reading.contract_history import list_descendants
+from ipchain.analysis.checkers.second_reading.contract_history import get_history, list_descendants
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER, find_day_after_period
 from ipchain.analysis.checkers.second_reading.record import (
     LIVE_STATES,
     PENDING_STATES,
     VALIDATION_ROUTE,
+    Deal,
     EntryContext,
     RecordBook,
     RightState,
@@ -23,15 +24,19 @@ from ipchain.foundation.names import OfficeId
 from ipchain.rights import actions as acts
 from ipchain.rights import clauses
 from ipchain.rights.legal_profile import Kind, Term
-from ipchain.rights.treaty_states import EPO
+from ipchain.rights.treaty_states import EPO, EUROPEAN_PATENT_STATES
 
 _GRANTED_STATES: Final = LIVE_STATES - PENDING_STATES
 
 
 def is_validation(act: acts.Extend, case: EntryContext) -> bool:
-    """Return whether this extension validates a patent: it is made at the EPO after the grant, by no other route."""
+    """Return whether this extension validates a patent: it is made at the EPO after the grant, by no other route.
+
+    One that names neither the route nor a state of the European patent is still a national phase.
+    """
     is_granted = case.office == EPO and case.kind is Kind.PATENT and case.state_before in _GRANTED_STATES
-    return is_granted and act.route in {"", VALIDATION_ROUTE} and case.book.has_clause(clauses.VALIDATION)
+    is_meant = act.route == VALIDATION_ROUTE if act.route else not EUROPEAN_PATENT_STATES.isdisjoint(act.to)
+    return is_granted and is_meant and case.book.has_clause(clauses.VALIDATION)
 
 
 def list_family(record: RightState, book: RecordBook) -> list[RightState]:
@@ -58,6 +63,16 @@ def find_validation_end(state: OfficeId, case: EntryContext) -> int:
     if dates is None or not isinstance(limit, Term):
         return NEVER
     return find_day_after_period(dates.registration_day, limit, law.closing_days)
+
+
+def list_recording_offices(deal: Deal, record: RightState, book: RecordBook) -> set[OfficeId]:
+    """List the offices that have recorded the contract of this assignment or pledge."""
+    requests = (request for request in record.deals if request.contract_key == deal.contract_key)
+    offices = {request.office for request in requests if request.is_recorded}
+    if book.has_one_title:
+        return offices.union(*(sale.recorded_at for sale in get_history(record).sales if sale.entry == deal.contract_key))
+    changes = book.owner_changes.get(record.name.partition("/")[0], ())
+    return offices.union(*(change.recorded_at for change in changes if change.key == deal.contract_key))
 
 
 def open_part(case: EntryContext) -> None:

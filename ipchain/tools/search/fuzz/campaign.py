@@ -262,10 +262,10 @@ def _explain_uncounted(scenario: Scenario, verdict: Verdict) -> str:
 
 
 @gc_deferred()
-def play_alone(scenario: Scenario) -> Played:
+def play_alone(scenario: Scenario, *, checks_effects: bool = False) -> Played:
     """Execute the legal steps without consensus, and check them by the second reading. The digest is the state root."""
     checkers = build_law_checkers(scenario)
-    records = [(0, event) for event in execute_story(scenario)]
+    records = [(0, event) for event in execute_story(scenario, shows_effects=checks_effects)]
     for now, event in records:
         for checker in checkers:
             if type(event) in checker.watches:
@@ -304,7 +304,9 @@ def play_alone(scenario: Scenario) -> Played:
 
 def play_for(target: str, scenario: Scenario, signatures: Signatures = "ideal") -> Played:
     """Run a schedule as the fuzzer does for this target: without consensus for `law`, and otherwise in full."""
-    return play_alone(scenario) if target in LAW_TARGETS else play(scenario, signatures)
+    if target in LAW_TARGETS:
+        return play_alone(scenario, checks_effects=target == EPC_TARGET)
+    return play(scenario, signatures)
 
 
 def find_violations(

@@ -468,7 +468,7 @@ def _report_violations(
                 raise make_nondeterminism_error(result.seed)
             raise AssertionError(f"seed {result.seed} left two different traces: {result.digest}, {rerun.digest}")
         if target in LAW_TARGETS:
-            schedule = shrink_story(schedule, partial(_fails_alike, result, search))
+            schedule = shrink_story(schedule, partial(_fails_alike, target, result, search))
 
     file = _save_schedule(target, schedule, result.seed, result.broken, search)
     code_option = " --allow-code" if schedule.has_code else ""
@@ -477,9 +477,9 @@ def _report_violations(
     return True
 
 
-def _fails_alike(original: Played, search: FuzzOptions, candidate: Scenario) -> bool:
+def _fails_alike(target: str, original: Played, search: FuzzOptions, candidate: Scenario) -> bool:
     """Return whether a shortened scenario has the same kinds of violation as the original. A crash does not count."""
-    result = _run_schedule(LAW_TARGET, lambda: candidate, original.seed, search)
+    result = _run_schedule(target, lambda: candidate, original.seed, search)
     return [breach.kind for breach in result.breaches] == [breach.kind for breach in original.breaches]
 
 

@@ -2,7 +2,7 @@
 
 The registers alone execute a story, which is a random series of legal acts. The checkers of `build_law_checkers` judge
 the outcome. They see the events that a full run of the scenario gives them, except those of certificates and of
-deposited texts.
+deposited texts. Legal effects are checked only in the stories of European patents.
 """
 
 from collections.abc import Callable, Iterator, Sequence
@@ -51,8 +51,11 @@ def build_law_checkers(
     return checkers
 
 
-def execute_story(scenario: Scenario) -> Iterator[Event]:
-    """Execute a story, and yield the trace events of its entries and of the offices' final state."""
+def execute_story(scenario: Scenario, *, shows_effects: bool = False) -> Iterator[Event]:
+    """Execute a story, and yield the trace events of its entries and of the offices' final state.
+
+    Legal effects are reported only with `shows_effects`.
+    """
     offices = [office.code for office in scenario.offices]
     executor = StandaloneRegisters(scenario, offices)
     for step in scenario.steps:
@@ -75,7 +78,8 @@ def execute_story(scenario: Scenario) -> Iterator[Event]:
             yield from build_right_events(first_office, view)
     for office in offices:
         yield from build_own_register_events(office, registers, rights, executor.today)
-        yield from map(build_effect_event, registers.list_effects(office, executor.today))
+        if shows_effects:
+            yield from map(build_effect_event, registers.list_effects(office, executor.today))
     yield from (build_deposit_event(first_office, deposit) for deposit in registers.deposits.values())
 
 
