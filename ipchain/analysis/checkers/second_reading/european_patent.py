@@ -5,17 +5,20 @@ it. Only opposition and revocation stay with the EPO (Art. 68, 99, 105a). A sale
 a division, so the EPO's part and the validated ones are looked up in the whole family. Days are date ordinals.
 """
 
+from collections.abc import Collection
 from typing import Final
 
 from ipchain.analysis.checkers.second_reading import periods
 from ipchain.analysis.checkers.second_reading.contract_history import get_history, list_descendants
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER, find_day_after_period
+from ipchain.analysis.checkers.second_reading.owner_changes import list_entered_changes
 from ipchain.analysis.checkers.second_reading.record import (
     LIVE_STATES,
     PENDING_STATES,
     VALIDATION_ROUTE,
     Deal,
     EntryContext,
+    EuropeanGrant,
     RecordBook,
     RightState,
     TrackedPart,
@@ -65,6 +68,41 @@ def find_validation_end(state: OfficeId, case: EntryContext) -> int:
     return find_day_after_period(dates.registration_day, limit, law.closing_days)
 
 
+def note_grant(case: EntryContext) -> None:
+    """Note the title, if this accepted entry is the EPO's grant. The states begin with these owners."""
+    record = case.record
+    is_grant = case.state_before in PENDING_STATES and case.event.status_after in _GRANTED_STATES
+    if case.office == EPO and is_grant and record.is_tracked_in_detail:
+        changes = list_entered_changes(case)
+        sales = get_history(record).sales
+        record.european_grant = EuropeanGrant(record.copy_title(), len(record.deals), len(sales), len(changes))
+
+
+def reopen_sales(states: Collection[OfficeId], case: EntryContext) -> None:
+    """Leave it to these newly named states to record the sales since the grant, as if they had been named then."""
+    record = case.record
+    grant = record.european_grant
+    if grant is None:
+        return
+    if case.book.has_one_title:
+        for sale in get_history(record).sales[grant.sale_count :]:
+            sale.recorded_at.difference_update(states)
+        if any(deal.is_recorded for deal in list_sales_since_grant(record)):
+            record.pending_recordals |= dict.fromkeys(states, True)
+        return
+
+    for change in list_entered_changes(case)[grant.change_count :]:
+        if not change.act.territory:
+            change.closed_at.difference_update(states)
+            change.covering_acts |= dict.fromkeys(states, change.act)
+
+
+def list_sales_since_grant(record: RightState) -> list[Deal]:
+    """List the requests for an assignment since the European grant."""
+    deals = record.deals[record.european_grant.deal_count :] if record.european_grant else ()
+    return [deal for deal in deals if deal.is_assignment]
+
+
 def list_recording_offices(deal: Deal, record: RightState, book: RecordBook) -> set[OfficeId]:
     """List the offices that have recorded the contract of this assignment or pledge."""
     requests = (request for request in record.deals if request.contract_key == deal.contract_key)
@@ -73,6 +111,14 @@ def list_recording_offices(deal: Deal, record: RightState, book: RecordBook) -> 
         return offices.union(*(sale.recorded_at for sale in get_history(record).sales if sale.entry == deal.contract_key))
     changes = book.owner_changes.get(record.name.partition("/")[0], ())
     return offices.union(*(change.recorded_at for change in changes if change.key == deal.contract_key))
+
+
+def rests_on_european_recordal(record: RightState, state: OfficeId, book: RecordBook) -> bool:
+    """Return whether the EPO has recorded a sale of this validated part since the grant, and its state has not."""
+    if record.parts[state].route != VALIDATION_ROUTE:
+        return False
+    registers = (list_recording_offices(sale, record, book) for sale in list_sales_since_grant(record))
+    return any(EPO in offices and state not in offices for offices in registers)
 
 
 def open_part(case: EntryContext) -> None:

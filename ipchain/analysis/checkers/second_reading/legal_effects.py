@@ -9,14 +9,19 @@ Not here: the first day of an effect, and effects that depend on a rival, a cons
 from collections.abc import Mapping
 from typing import Final, NamedTuple
 
+from ipchain.analysis.checkers.second_reading import european_patent
 from ipchain.analysis.checkers.second_reading.licences import GrantedLicence
 from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
-from ipchain.analysis.checkers.second_reading.record import WIPO, Deal, RecordBook, RightState
+from ipchain.analysis.checkers.second_reading.record import VALIDATION_ROUTE, WIPO, Deal, RecordBook, RightState
 from ipchain.analysis.checkers.second_reading.shown import Comparisons
+from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EffectShown
+from ipchain.rights import clauses
 from ipchain.rights.legal_profile import Effect, Kind, LegalProfile
+from ipchain.rights.treaty_states import EPO, EUROPEAN_PATENT_STATES
 
 _RANK: Final = "registers.KIND.rank"
+_EUROPEAN_RECORDAL: Final = "european-recordal"
 
 LicenceRecordals = dict[tuple[str, str], list[GrantedLicence]]
 
@@ -59,10 +64,17 @@ def index_recordals(record: RightState) -> Recordals:
 
 def compare_effect(event: EffectShown, record: RightState, index: Recordals, book: RecordBook, day: int) -> Comparisons:
     """Compare the effect of an act on this day with the entries, if its right is undivided and was never refiled."""
+    yield from _compare_european_territory(event, record, book, day)
     if record.is_divided or record.parent_name or record.refilings or event.office in record.pending_designations:
         return
 
     recordals = index.licences.get((event.recorded_at, event.act), [])
+    deal = index.deals.get(event.act)
+    part = record.parts.get(event.office)
+    if part and part.route == VALIDATION_ROUTE and book.is_live_on(record, event.office, day):
+        registers = {licence.office for licence in recordals}
+        registers |= european_patent.list_recording_offices(deal, record, book) if deal else set()
+        yield from _compare_european_recordal(event, registers)
     yield from _compare_end(event, "ended-with-right", book.is_live_on(record, event.office, day))
     if recordals:
         yield from _compare_end(event, "licence-ended", _is_licence_running(recordals, day))
@@ -75,12 +87,13 @@ def compare_effect(event: EffectShown, record: RightState, index: Recordals, boo
     yield "legal-effect", (event.act, event.has_effect), (event.act, rule.has_effect)
 
     law = book.profiles[event.office]
-    deal = index.deals.get(event.act)
     if recordals:
         effects = _list_licence_effects(recordals[0], record.kind, law)
         is_recorded = _is_licence_recorded(event, recordals[0], record)
     elif deal is not None:
-        effects = [get_fact_value(law.fact(_find_effect_path(deal), record.kind))]
+        # One request for a contract may call it a succession, and another not.
+        requests = (deal, *(request for request in record.deals if request.contract_key == deal.contract_key))
+        effects = [get_fact_value(law.fact(path, record.kind)) for path in dict.fromkeys(map(_find_effect_path, requests))]
         is_recorded = _is_deal_recorded(event, deal, record, book)
     else:
         return
@@ -95,6 +108,37 @@ def compare_effect(event: EffectShown, record: RightState, index: Recordals, boo
 
 def _format_flag(flag: bool) -> str:  # noqa: FBT001 - the value to format
     return "yes" if flag else "no"
+
+
+# ---- European patents ---------------------------------------------------------------------------
+
+
+def _compare_european_territory(event: EffectShown, record: RightState, book: RecordBook, day: int) -> Comparisons:
+    """Check that a dealing has no stated effect at the EPO once a state has the patent, nor a "no" where none has it.
+
+    Some states need no request for validation, and a Unitary Patent may cover others.
+    """
+    if record.european_grant is None or event.verb == "extend" or not book.has_clause(clauses.VALIDATION):
+        return
+    family = european_patent.list_family(record, book)
+    parts = [(office, part) for member in family for office, part in member.parts.items()]
+    if event.office == EPO and any(part.route == VALIDATION_ROUTE for _, part in parts):
+        yield "legal-effect", (event.act, event.has_effect), (event.act, "")
+
+    has_part = any(office == event.office and part.dates for office, part in parts)
+    is_in_force = any(book.is_live_on(member, EPO, day) for member in family)
+    is_followed = not any(member.periods_untracked_reason for member in family)
+    if event.office in EUROPEAN_PATENT_STATES and is_in_force and is_followed and not has_part:
+        yield "legal-effect", (event.act, event.has_effect), (event.act, "unknown")
+
+
+def _compare_european_recordal(event: EffectShown, registers: set[OfficeId]) -> Comparisons:
+    """Check that an effect in a state is left open for the EPO's recordal if, and only if, it depends on that."""
+    rule = _RULE_BY_REASON.get(event.reason)
+    if EPO in registers and rule and rule.is_recorded is False:
+        yield "legal-effect", (event.act, event.reason), (event.act, _EUROPEAN_RECORDAL)
+    if event.reason == _EUROPEAN_RECORDAL and registers:
+        yield "recordal", (event.act, EPO), (event.act, EPO if EPO in registers else "")
 
 
 # ---- ends ---------------------------------------------------------------------------------------
@@ -172,4 +216,6 @@ def _is_deal_recorded(event: EffectShown, deal: Deal, record: RightState, book: 
     is_wipo_involved = any(signer == WIPO for _, signer in record.entries)
     if is_wipo_involved or not book.has_one_title or deal is not record.deals[-1] or record.has_upheld_title_claim:
         return None
+    if event.office in european_patent.list_recording_offices(deal, record, book):
+        return None  # only an earlier sale may be outstanding there
     return False if record.pending_recordals.get(event.office) else None

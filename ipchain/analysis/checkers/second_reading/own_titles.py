@@ -10,7 +10,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.analysis.checkers.second_reading import designations, owner_changes
+from ipchain.analysis.checkers.second_reading import designations, european_patent, owner_changes
 from ipchain.analysis.checkers.second_reading.contract_history import list_descendants
 from ipchain.analysis.checkers.second_reading.dealing_refusals import is_register_closed
 from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
@@ -156,6 +156,8 @@ def open_titles(act: acts.Extend, case: EntryContext) -> None:
     holder_title = _build_first_title(record.titles.get(WIPO, own_title), case)
 
     act = designations.resolve_route(act, case)
+    if record.european_grant and european_patent.is_validation(act, case):
+        own_title = _build_first_title(record.european_grant.title, case)
     routes = {office: designations.find_route_to(office, act, case) for office in act.to}
     designated = {office for office, route in routes.items() if route in _ROUTES_KEPT_BY_WIPO} - {WIPO}
     record.treaty_offices = record.treaty_offices.difference(act.to) | designated

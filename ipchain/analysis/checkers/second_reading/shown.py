@@ -7,7 +7,7 @@ any difference. A *part* is a right as it stands in one register. Days are date 
 from collections.abc import Iterable, Iterator
 from datetime import date
 
-from ipchain.analysis.checkers.second_reading import contract_history, own_legal_owners
+from ipchain.analysis.checkers.second_reading import contract_history, european_patent, own_legal_owners
 from ipchain.analysis.checkers.second_reading.contract_records import RefusedGrant
 from ipchain.analysis.checkers.second_reading.holders import find_name
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER
@@ -27,6 +27,7 @@ from ipchain.analysis.checkers.second_reading.rival_deals import find_owners_in_
 from ipchain.analysis.checkers.second_reading.shares import Owners, are_same_owners
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import ItemsShown, OwnersShown, RegisterShown
+from ipchain.rights.legal_profile import Effect
 
 Comparisons = Iterator[tuple[str, object, object]]
 """Triples of a subject, the value that the office reports, and the expected value."""
@@ -62,6 +63,11 @@ def compare_right(
             expected_owners = find_owners_in_law(record, book.profiles[office])
         else:
             expected_owners = own_legal_owners.find_owners_in_law(record, office, book, final_day)
+        if european_patent.rests_on_european_recordal(record, office, book):
+            if not reported_owners:
+                continue  # whether the state takes that recordal as its own is not known
+            if get_fact_value(book.profiles[office].fact("transfer.effect", record.kind)) is Effect.CONSTITUTIVE:
+                expected_owners = expected_owners and ()
         if expected_owners is not None and not are_same_owners(reported_owners, expected_owners):
             reported_parties = [party for party, _, _ in reported_owners]
             expected_parties = [party for party, _, _ in expected_owners]
