@@ -124,8 +124,7 @@ def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
 
     if part and part.lost_classes and isinstance(act, acts.Register | acts.Answer):
         family.offices_with_losses |= {case.office}  # to an earlier mark
-    european_patent.note_grant(case)
-    european_patent.apply_revocation(act, case)
+    european_patent.note_entry(act, case)
     last_class.apply_losses(case)
     if not record.periods_untracked_reason:
         periods.update_fees(act, case)

@@ -34,6 +34,8 @@ class PartTimeline(NamedTuple):
     grant_day: int
     max_expiry_day: int
     has_international_term: bool
+    is_validated: bool = False
+    """True for a European patent in a state, which charges nothing for the year of the grant (EPC Art. 86(2), 141)."""
 
 
 class Instalment(NamedTuple):
@@ -136,6 +138,8 @@ class Fee(Struct):
                 return
             if add_term(start, term) + 1 >= min(timeline.max_expiry_day, NEVER - 1):
                 return
+            if timeline.is_validated and instalment.anniversary_day <= timeline.grant_day:
+                continue
             if owed_while != "protected" or instalment.due_day >= timeline.grant_day:
                 yield instalment
 

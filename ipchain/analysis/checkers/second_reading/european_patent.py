@@ -68,14 +68,21 @@ def find_validation_end(state: OfficeId, case: EntryContext) -> int:
     return find_day_after_period(dates.registration_day, limit, law.closing_days)
 
 
-def note_grant(case: EntryContext) -> None:
-    """Note the title, if this accepted entry is the EPO's grant. The states begin with these owners."""
+def note_entry(act: acts.Action, case: EntryContext) -> None:
+    """Note what the EPO's accepted entry means for the states: a recordal, the grant, or a revocation."""
     record = case.record
-    is_grant = case.state_before in PENDING_STATES and case.event.status_after in _GRANTED_STATES
-    if case.office == EPO and is_grant and record.is_tracked_in_detail:
+    if case.office != EPO or case.kind is not Kind.PATENT or not record.is_tracked_in_detail:
+        return
+    record.has_european_recordal |= isinstance(act, acts.Assign | acts.Record | acts.License | acts.Pledge)
+    if case.state_before in PENDING_STATES and case.event.status_after in _GRANTED_STATES:
         changes = list_entered_changes(case)
         sales = get_history(record).sales
         record.european_grant = EuropeanGrant(record.copy_title(), len(record.deals), len(sales), len(changes))
+    elif _is_revocation(act, case):
+        for member in list_family(record, case.book):
+            for office, part in member.parts.items():
+                if office == EPO or part.route == VALIDATION_ROUTE:
+                    _make_void(part, case.day)
 
 
 def reopen_sales(states: Collection[OfficeId], case: EntryContext) -> None:
@@ -138,20 +145,12 @@ def open_part(case: EntryContext) -> None:
         _make_void(case.part, case.day)
 
 
-def apply_revocation(act: acts.Action, case: EntryContext) -> None:
-    """Void the patent in every state, if this accepted entry revokes it at the EPO (Art. 68, 99(2), 105b(3))."""
-    if case.office != EPO or case.kind is not Kind.PATENT or not case.book.has_clause(clauses.CENTRAL_REVOCATION):
-        return
+def _is_revocation(act: acts.Action, case: EntryContext) -> bool:
+    """Return whether the EPO's entry voids the patent in every state from the outset (Art. 68, 99(2), 105b(3))."""
     subject = case.decision_subject
     is_upheld = isinstance(act, acts.Decide) and act.upheld and subject is not None and subject.first.ground != "title"
     is_requested = isinstance(act, acts.Surrender) and case.state_before in _GRANTED_STATES
-    if not (is_upheld or is_requested):
-        return
-
-    for member in list_family(case.record, case.book):
-        for office, part in member.parts.items():
-            if office == EPO or part.route == VALIDATION_ROUTE:
-                _make_void(part, case.day)
+    return (is_upheld or is_requested) and case.book.has_clause(clauses.CENTRAL_REVOCATION)
 
 
 def _make_void(part: TrackedPart, day: int) -> None:

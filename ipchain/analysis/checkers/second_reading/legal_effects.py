@@ -74,7 +74,7 @@ def compare_effect(event: EffectShown, record: RightState, index: Recordals, boo
     if part and part.route == VALIDATION_ROUTE and book.is_live_on(record, event.office, day):
         registers = {licence.office for licence in recordals}
         registers |= european_patent.list_recording_offices(deal, record, book) if deal else set()
-        yield from _compare_european_recordal(event, registers)
+        yield from _compare_european_recordal(event, registers, record)
     yield from _compare_end(event, "ended-with-right", book.is_live_on(record, event.office, day))
     if recordals:
         yield from _compare_end(event, "licence-ended", _is_licence_running(recordals, day))
@@ -132,13 +132,16 @@ def _compare_european_territory(event: EffectShown, record: RightState, book: Re
         yield "legal-effect", (event.act, event.has_effect), (event.act, "unknown")
 
 
-def _compare_european_recordal(event: EffectShown, registers: set[OfficeId]) -> Comparisons:
-    """Check that an effect in a state is left open for the EPO's recordal if, and only if, it depends on that."""
+def _compare_european_recordal(event: EffectShown, registers: set[OfficeId], record: RightState) -> Comparisons:
+    """Check that a dealing which the EPO has recorded is not called unrecorded, and that no other is left open.
+
+    `registers` have recorded it. It may also depend on the EPO's recordal of another dealing, such as a rival.
+    """
     rule = _RULE_BY_REASON.get(event.reason)
     if EPO in registers and rule and rule.is_recorded is False:
         yield "legal-effect", (event.act, event.reason), (event.act, _EUROPEAN_RECORDAL)
-    if event.reason == _EUROPEAN_RECORDAL and registers:
-        yield "recordal", (event.act, EPO), (event.act, EPO if EPO in registers else "")
+    if event.reason == _EUROPEAN_RECORDAL and not record.has_european_recordal:
+        yield "recordal", (event.act, EPO), (event.act, "")
 
 
 # ---- ends ---------------------------------------------------------------------------------------
