@@ -4,61 +4,92 @@ Some states do, and no office file says which. A state's law therefore judges su
 result that a recordal could not change is kept.
 """
 
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
 from typing import Final
 
 from msgspec.structs import replace
 
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.actions import Assign, License, Pledge, Record
-from ipchain.rights.family import RightLookup, list_family
+from ipchain.rights.family import RightLookup, walk_family
 from ipchain.rights.legal_effect import FLAWS, LegalEffect, RecordalRoute
-from ipchain.rights.legal_profile import Kind
 from ipchain.rights.recorded_act import RecordedAct
 from ipchain.rights.recorded_dealings import EffectView
 from ipchain.rights.right import Right
 from ipchain.rights.scope import EUROPEAN_RECORDAL, withdraw_owners
+from ipchain.rights.scope_of_effects import build_unknown_view, covers_offices
 from ipchain.rights.treaty_states import EPO
+from ipchain.rights.validation import is_validation_in
 from ipchain.rights.view import Owners, RightView
 
 _UNKNOWN_EFFECT: Final = LegalEffect(None, "unknown", None, EUROPEAN_RECORDAL)
 
 
 def limit_effects(
-    views: Sequence[EffectView], find_right: RightLookup, list_dealings: Callable[[RightId], Sequence[RecordedAct]]
-) -> Iterator[EffectView]:
-    """Yield one office's views. `list_dealings` lists those of a right's whole family.
+    views: tuple[EffectView, ...], office: OfficeId, acts: Sequence[RecordedAct], find_right: RightLookup
+) -> tuple[EffectView, ...]:
+    """Limit one office's views. `acts` are all that can concern the office, in ledger order.
 
     Once a patent is validated, the EPO states no effect of a dealing: it has no territory.
     """
+    if office == EPO:
+        return tuple(view for view in views if view.verb == "extend" or not _is_validated(view.right, find_right))
+    validated_roots = {_get_root(act.action.right) for act in acts if is_validation_in(act.action, office)}
+    acts = [act for act in acts if _get_root(act.action.right) in validated_roots]
     own_recordals = {view.reference for view in views if view.route is RecordalRoute.OWN and view.entered_on}
-    references_by_right: dict[RightId, set[str]] = {}
-    for view in views:
-        right = find_right(view.right)
-        if right is None or right.kind is not Kind.PATENT or view.verb == "extend":
-            yield view
-            continue
-        family = list_family(right, find_right)
-        if view.office == EPO and any(member.is_validated for member in family):
-            continue
-        if not any(member.find_validated_part(view.office) for member in family):
-            yield view
-            continue
+    references = _collect_european_recordals(acts) - own_recordals
+    if not references:
+        return views
 
-        if right.id not in references_by_right:
-            references_by_right[right.id] = _collect_european_recordals(list_dealings(right.id)) - own_recordals
-        is_in_doubt = _depends_on_recordal(view, references_by_right[right.id])
-        yield replace(view, effect=_UNKNOWN_EFFECT) if is_in_doubt else view
+    doubtful_references = set()
+    for view in views:
+        if _depends_on_recordal(view, references):
+            doubtful_references.add(view.reference)
+            if view.effect.has_effect == "no":
+                doubtful_references.add(_get_rival(view))  # it prevails only for lack of that recordal
+    limited_views = [
+        replace(view, effect=_UNKNOWN_EFFECT) if view.reference in doubtful_references else view for view in views
+    ]
+    return (*_list_dealings_in_application(acts, views, office, find_right), *limited_views)
+
+
+def _get_root(name: RightId) -> RightId:
+    return RightId(name.partition("/")[0])
+
+
+def _is_validated(name: RightId, find_right: RightLookup) -> bool:
+    return any(right.is_validated for right in walk_family(_get_root(name), find_right))
 
 
 def _depends_on_recordal(view: EffectView, references: Collection[str]) -> bool:
     """Return whether a recordal of one of these dealings could give it effect, or let it outrank this one."""
     effect = view.effect
-    rival = dict(effect.placeholder_values).get("rival")
     if effect.has_effect == "yes":
-        return rival in references
-    lacks_recordal = bool(effect.validity or rival) and effect.reason not in FLAWS
+        return _get_rival(view) in references
+    lacks_recordal = bool(effect.validity or _get_rival(view)) and effect.reason not in FLAWS
     return effect.has_effect == "no" and lacks_recordal and view.reference in references
+
+
+def _get_rival(view: EffectView) -> str:
+    return dict(view.effect.placeholder_values).get("rival", "")
+
+
+def _list_dealings_in_application(
+    acts: Sequence[RecordedAct], views: Sequence[EffectView], state: OfficeId, find_right: RightLookup
+) -> Iterator[EffectView]:
+    """Yield an unknown effect for each dealing that the EPO recorded before the state had a part to judge."""
+    judged_references = {view.reference for view in views}
+    for act in acts:
+        action = act.action
+        if act.register != EPO or act.refusal or act.reference in judged_references:
+            continue
+        if not isinstance(action, Assign | License | Pledge) or not covers_offices(act, EPO, state):
+            continue
+        for right in walk_family(action.right, find_right):
+            part = right.find_validated_part(state)
+            if part is not None and not part.is_void and act.executed_on <= part.registered_on:
+                yield replace(build_unknown_view(act, action, state, EUROPEAN_RECORDAL), right=right.id)
 
 
 def limit_owners(view: RightView, right: Right, acts: Sequence[RecordedAct]) -> RightView:
@@ -91,14 +122,15 @@ def _lacks_buyer(owners: Owners, state: OfficeId, acts: Sequence[RecordedAct], r
 def _collect_european_recordals(acts: Sequence[RecordedAct]) -> set[str]:
     """Collect the references of all requests about the contracts that the EPO has recorded."""
     contract_keys = set()
-    whole_sales: list[RecordedAct] = []
+    whole_sales: defaultdict[RightId, list[RecordedAct]] = defaultdict(list)
     for act in acts:
         if act.refusal or act.pending_on:
             continue
         if isinstance(act.action, Assign) and not act.action.territory:
-            whole_sales.append(act)
+            whole_sales[act.action.right].append(act)
         if act.register == EPO and isinstance(act.action, Assign | License | Pledge):
             contract_keys.add(act.contract_key)
         elif act.register == EPO and isinstance(act.action, Record):
-            contract_keys.update(sale.contract_key for sale in whole_sales if act.covers(sale.entry))
+            sales = whole_sales[act.action.right]
+            contract_keys.update(sale.contract_key for sale in sales if act.covers(sale.entry))
     return {act.reference for act in acts if act.contract_key in contract_keys}

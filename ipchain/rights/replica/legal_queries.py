@@ -116,21 +116,16 @@ class LegalQueries:
         the trace, which before the edition 2027-01 considers only the class of effect. With `ended_at_entry`, an act
         that has ended since its entry has the effect that it had until then.
         """
+        office_acts = [act for _, act in self._store.acts_by_office.list_for(office)]
         if self._store.law.has_one_title:
             views = self._effects.list_effects(office, on, flaws, ended_at_entry)
         else:
-            views = self._list_own_effects(office, on, flaws, ended_at_entry)
-        return tuple(european_recordal.limit_effects(views, self._store.rights.get, self.list_family_dealings))
-
-    def _list_own_effects(
-        self, office: OfficeId, on: date, flaws: Mapping[str, str] | None, ended_at_entry: EndedAtEntry | None
-    ) -> tuple[EffectView, ...]:
-        office_acts = [act for _, act in self._store.acts_by_office.list_for(office)]
-        places = {act.reference: place for place, act in enumerate(office_acts)}
-        rights = filter(None, map(self._store.rights.get, dict.fromkeys(act.action.right for act in office_acts)))
-        families = dict.fromkeys(list_family(right, self._store.rights.get)[0].id for right in rights)
-        own_views = list_own_effects(self, families, self._store.law.profiles[office], on, flaws, ended_at_entry)
-        return tuple(sorted(own_views, key=lambda view: places.get(view.reference, len(office_acts))))
+            places = {act.reference: place for place, act in enumerate(office_acts)}
+            rights = filter(None, map(self._store.rights.get, dict.fromkeys(act.action.right for act in office_acts)))
+            families = dict.fromkeys(list_family(right, self._store.rights.get)[0].id for right in rights)
+            own_views = list_own_effects(self, families, self._store.law.profiles[office], on, flaws, ended_at_entry)
+            views = tuple(sorted(own_views, key=lambda view: places.get(view.reference, len(office_acts))))
+        return european_recordal.limit_effects(views, office, office_acts, self._store.rights.get)
 
     def build_status_history(self, right: RightId, office: OfficeId, on: date) -> LifeCycleView | None:
         """Return a right's status history at this office up to a legal date, or None if it has no part there."""
