@@ -16,6 +16,7 @@ from ipchain.analysis.checkers.second_reading.record import (
     LIVE_STATES,
     PENDING_STATES,
     VALIDATION_ROUTE,
+    Asked,
     Deal,
     EntryContext,
     EuropeanGrant,
@@ -32,14 +33,15 @@ from ipchain.rights.treaty_states import EPO, EUROPEAN_PATENT_STATES
 _GRANTED_STATES: Final = LIVE_STATES - PENDING_STATES
 
 
-def is_validation(act: acts.Extend, case: EntryContext) -> bool:
-    """Return whether this extension validates a patent: it is made at the EPO after the grant, by no other route.
+def list_validated_states(act: acts.Extend, case: EntryContext) -> list[OfficeId]:
+    """List the states in which this extension validates a patent. Only one at the EPO after the grant does.
 
-    One that names neither the route nor a state of the European patent is still a national phase.
+    Unless it names the route, it is still a national phase at an office that no European patent reaches.
     """
     is_granted = case.office == EPO and case.kind is Kind.PATENT and case.state_before in _GRANTED_STATES
-    is_meant = act.route == VALIDATION_ROUTE if act.route else not EUROPEAN_PATENT_STATES.isdisjoint(act.to)
-    return is_granted and is_meant and case.book.has_clause(clauses.VALIDATION)
+    if not is_granted or act.route not in {"", VALIDATION_ROUTE} or not case.book.has_clause(clauses.VALIDATION):
+        return []
+    return [state for state in act.to if act.route or state in EUROPEAN_PATENT_STATES]
 
 
 def list_family(record: RightState, book: RecordBook) -> list[RightState]:
@@ -66,6 +68,12 @@ def find_validation_end(state: OfficeId, case: EntryContext) -> int:
     if dates is None or not isinstance(limit, Term):
         return NEVER
     return find_day_after_period(dates.registration_day, limit, law.closing_days)
+
+
+def must_accept(designation: Asked, case: EntryContext) -> bool:
+    """Return whether this is a timely validation in a state that offers it. No state examines the patent again."""
+    is_offered = designation.route == VALIDATION_ROUTE and offers_validation(case.office, case.book)
+    return is_offered and designation.designation_day < find_validation_end(case.office, case)
 
 
 def note_entry(act: acts.Action, case: EntryContext) -> None:
@@ -115,7 +123,9 @@ def list_recording_offices(deal: Deal, record: RightState, book: RecordBook) -> 
     requests = (request for request in record.deals if request.contract_key == deal.contract_key)
     offices = {request.office for request in requests if request.is_recorded}
     if book.has_one_title:
-        return offices.union(*(sale.recorded_at for sale in get_history(record).sales if sale.entry == deal.contract_key))
+        return offices.union(
+            *(sale.recorded_at for sale in get_history(record).sales if sale.entry == deal.contract_key)
+        )
     changes = book.owner_changes.get(record.name.partition("/")[0], ())
     return offices.union(*(change.recorded_at for change in changes if change.key == deal.contract_key))
 
@@ -137,6 +147,7 @@ def open_part(case: EntryContext) -> None:
         record.stop_tracking("periods-unknown")
         return
 
+    case.part.awaited_verbs = frozenset()
     case.part.filing_day = dates.filing_day
     case.part.priority_day = european.find_rank_day(EPO)
     periods.begin_validated_periods(dates, case)

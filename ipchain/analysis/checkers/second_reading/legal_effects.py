@@ -93,7 +93,9 @@ def compare_effect(event: EffectShown, record: RightState, index: Recordals, boo
     elif deal is not None:
         # One request for a contract may call it a succession, and another not.
         requests = (deal, *(request for request in record.deals if request.contract_key == deal.contract_key))
-        effects = [get_fact_value(law.fact(path, record.kind)) for path in dict.fromkeys(map(_find_effect_path, requests))]
+        effects = [
+            get_fact_value(law.fact(path, record.kind)) for path in dict.fromkeys(map(_find_effect_path, requests))
+        ]
         is_recorded = _is_deal_recorded(event, deal, record, book)
     else:
         return

@@ -10,12 +10,13 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.analysis.checkers.second_reading import designations, european_patent, owner_changes
+from ipchain.analysis.checkers.second_reading import designations, owner_changes
 from ipchain.analysis.checkers.second_reading.contract_history import list_descendants
 from ipchain.analysis.checkers.second_reading.dealing_refusals import is_register_closed
 from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
 from ipchain.analysis.checkers.second_reading.record import (
     UNSEEN,
+    VALIDATION_ROUTE,
     WIPO,
     EntryContext,
     OwnerEntry,
@@ -148,7 +149,10 @@ def _may_follow(office: OfficeId, act: acts.Action | None, case: EntryContext) -
 
 
 def open_titles(act: acts.Extend, case: EntryContext) -> None:
-    """Give each new filing the owners of the extending office, and each designation WIPO's holder."""
+    """Give each new filing the owners of the extending office, and each designation WIPO's holder.
+
+    A validated patent begins with the owners to whom it was granted.
+    """
     record = case.record
     if not record.titles:
         record.store_title((case.office,))
@@ -156,13 +160,13 @@ def open_titles(act: acts.Extend, case: EntryContext) -> None:
     holder_title = _build_first_title(record.titles.get(WIPO, own_title), case)
 
     act = designations.resolve_route(act, case)
-    if record.european_grant and european_patent.is_validation(act, case):
-        own_title = _build_first_title(record.european_grant.title, case)
     routes = {office: designations.find_route_to(office, act, case) for office in act.to}
     designated = {office for office, route in routes.items() if route in _ROUTES_KEPT_BY_WIPO} - {WIPO}
     record.treaty_offices = record.treaty_offices.difference(act.to) | designated
     for office in act.to:
-        if office != WIPO:
+        if routes[office] == VALIDATION_ROUTE and record.european_grant:
+            record.titles[office] = _build_first_title(record.european_grant.title, case)
+        elif office != WIPO:
             record.titles[office] = holder_title if office in designated else own_title
     if WIPO in act.to or (designated and _can_wipo_keep(record, case)):
         record.titles.setdefault(WIPO, holder_title)

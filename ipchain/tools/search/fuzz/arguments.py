@@ -13,7 +13,9 @@ _DEFAULT_OPTIONS: Final = FuzzOptions()
 
 
 def fuzz(
-    target: Annotated[str, Parameter(help="A protocol (raft, my.py:Class), 'ledgers', 'law', 'law-epc', or a scenario.")],
+    target: Annotated[
+        str, Parameter(help="A protocol (raft, my.py:Class), 'ledgers', 'law', 'law-epc', or a scenario.")
+    ],
     *,
     search: FuzzOptions = _DEFAULT_OPTIONS,
     output: OutputOptions = DEFAULT_OUTPUT,

@@ -1,7 +1,7 @@
 """Draw a story of a European patent that is granted and validated, from the ordinary steps of a patent's life.
 
-It has no backdating, award of the title or correction. The story keeps only a rough note of who owns what, so some of
-its requests are refused. Its days cluster around the ends of periods.
+It has no backdating, award of the title, correction, or sale back to a former owner. The story keeps only a rough note
+of who owns what, so some of its requests are refused. Its days cluster around the ends of periods.
 """
 
 import json
@@ -17,7 +17,6 @@ from ipchain.scenario.model import Scenario
 
 _STATES: Final = ("CH", "DE", "EE", "FR", "GB", "IT", "LT", "MT", "NO", "PL")
 _STATES_WITHOUT_LIMIT: Final = ("CH", "DE", "FR", "GB")
-_OWNERS: Final = ("Alder", "Birch", "Cedar")
 _DAY: Final = timedelta(days=1)
 
 
@@ -35,7 +34,7 @@ def draw_european_story(seed: int) -> Scenario:
         "consensus": "hub",
         "registers": rng.choose(("one-title", "one-title", "separate", "cross-checked")),
         "offices": sorted({EPO, story.origin, *story.states}),
-        "parties": [*_OWNERS, "Licensee", "Bank", "Rival"],
+        "parties": [*story.buyers, "Applicant", "Licensee", "Bank", "Rival"],
         "steps": story.steps,
         "expect": [{"always": "due-dates"}],
     }
@@ -52,9 +51,10 @@ class _Story:
         self.origin = rng.choose((EPO, EPO, EPO, "US", "US", self.states[0]))
         self.filed_on = date(2026, 1, 1) + rng.below(730) * _DAY
         self.steps: list[dict[str, object]] = []
+        self.buyers: list[str] = []
         self._rng = rng
         self._today = self.filed_on
-        self._owners: dict[str, str] = {EPO: _OWNERS[0]}
+        self._owners: dict[str, str] = {EPO: "Applicant"}
         """The last buyer at the EPO, and in each state that a validation has named."""
         self._paying_states = rng.sample(self.states, rng.below(3))
         """The states whose fees are paid in steps. All other fees count as paid."""
@@ -63,7 +63,7 @@ class _Story:
     def add_application(self) -> None:
         """File at the EPO or enter its regional phase, deal in the application, and grant it."""
         rng = self._rng
-        self._add("register", self.origin, kind="patent", owner=_OWNERS[0])
+        self._add("register", self.origin, kind="patent", owner="Applicant")
         if self.origin != EPO:
             self._jump_to(self._today + rng.between(1, 900) * _DAY)
             self._add("extend", self.origin, to=[EPO])
@@ -90,7 +90,9 @@ class _Story:
         states = [state for state in self.states if state not in {"MT", self.origin}]
         self._validate(states[rng.below(2) :] or states)
         if self._today > time_limit:
-            self._owners = {code: owner for code, owner in self._owners.items() if code in {EPO, *_STATES_WITHOUT_LIMIT}}
+            self._owners = {
+                code: owner for code, owner in self._owners.items() if code in {EPO, *_STATES_WITHOUT_LIMIT}
+            }
 
         acts = (
             *[self._sell, self._sell_states, self._record, self._license, self._pledge, self._challenge] * 3,
@@ -129,7 +131,8 @@ class _Story:
         """Sell the seller's states, or these, and submit the contract to this office and perhaps to others."""
         rng = self._rng
         seller = self._owners[office]
-        buyer = rng.choose([party for party in _OWNERS if party != seller])
+        buyer = f"Buyer{len(self.buyers) + 1}"
+        self.buyers.append(buyer)
         sold_offices = territory or [code for code, owner in self._owners.items() if owner == seller]
         terms: dict[str, object] = {"from": seller, "to": buyer, "contract": f"sale-{len(self.steps)}"}
         if territory:
