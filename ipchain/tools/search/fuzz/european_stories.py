@@ -97,7 +97,7 @@ class _Story:
         acts = (
             *[self._sell, self._sell_states, self._record, self._license, self._pledge, self._challenge] * 3,
             self._surrender,
-            lambda _office: self._validate([rng.choose(self.states)]),
+            self._validate_further,
         )
         opposition_end = add_term(granted_on, Term(months=9))
         for _ in range(rng.between(4, 16)):
@@ -118,6 +118,9 @@ class _Story:
         route = {"route": "validation"} if self._rng.happens(1, 3) else {}
         self._add("extend", EPO, to=states, **route)
         self._owners = dict.fromkeys(states, self._owners[EPO]) | self._owners
+
+    def _validate_further(self, _office: str) -> None:
+        self._validate([self._rng.choose(self.states)])
 
     def _surrender(self, office: str) -> None:
         self._add("surrender", office)
