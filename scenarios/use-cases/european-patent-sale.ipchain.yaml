@@ -28,6 +28,7 @@ steps:
   - {at: 2031-05-20, id: at-epo, label: Birch asks the EPO to record it, record: {right: pump, at_office: EP}}
   - {at: 2031-07-15, label: France records the assignment, record: {right: pump, at_office: FR}}
   - {at: 2031-11-04, label: Lithuania records the assignment, record: {right: pump, at_office: LT}}
+  - {at: 2032-01-15, label: Birch searches the Italian register, query: {right: pump, at_office: IT}}
 
 expect:
   - {id: validated, outcome: {step: validation, is: accepted}, workstream: use-cases}
@@ -40,5 +41,5 @@ expect:
     workstream: regulation
     why: Only in Germany does the contract alone bind third parties
 ask:
-  - {legal_effect: sale, but_for: [registers=separate]}
-  - owner: {right: pump, as_of: 2031-09-01}
+  legal_effect: sale
+  but_for: [registers=separate]

@@ -51,6 +51,7 @@ def by_office(**values):
 LIVE = "registered in-force"
 PENDING = "filed examination"
 RIGHT_EVERYWHERE = {
+    "validation": Event("2028-06-01", "yes", "in-force", columns={"registered": "2028-03-07"}),
     "annual-fee": Event("2029-12-03", "yes", "in-force"),
     "mark-filed": Event("2026-02-09", "not-yet", "filed"),
     "mark-published": Event("2026-06-01", "not-yet", "published", columns={"published": "2026-08-04"}),
@@ -107,7 +108,7 @@ RIGHT_BUT_FOR_EFFECT = {"security": Event("2029-01-10", "yes", LIVE, pledgee="Bi
 """The registers are right. The effect of a pledge in the United States is not known, and the answer says why."""
 
 NOT_WRITABLE = ("new-address", "new-representative")
-OUTSIDE_SCOPE = ("divisional", "validation")
+OUTSIDE_SCOPE = ("divisional",)
 
 IN_FORCE_BY_STATE = dict.fromkeys(LIVE.split(), "yes") | dict.fromkeys((*PENDING.split(), "published"), "not-yet")
 ST96_END_TAGS = ("RecordEffectiveDate", "NotInForceDate")
@@ -147,7 +148,7 @@ def read_st96(name):
 def test_every_scenario_has_its_result():
     names = sorted((*RIGHT_EVERYWHERE, *RIGHT_BUT_FOR_EFFECT, *NOT_WRITABLE, *OUTSIDE_SCOPE))
     assert names == sorted(file.name.removesuffix(".ipchain.yaml") for file in FOLDER.iterdir())
-    assert (len(RIGHT_EVERYWHERE), len(names)) == (39, 44)
+    assert (len(RIGHT_EVERYWHERE), len(names)) == (40, 44)
 
 
 @pytest.mark.parametrize("name", RIGHT_EVERYWHERE | RIGHT_BUT_FOR_EFFECT)
@@ -244,8 +245,3 @@ def test_an_event_without_a_key_is_refused_with_the_step_to_write(name):
 def test_a_divisional_is_named_as_not_modelled():
     answer = run_event("divisional").answer
     assert any("divisional" in note.en for note in answer.left_out if note not in answer.minor_notes)
-
-
-def test_a_validated_patent_is_not_known_in_its_states():
-    status = run_event("validation").ask("status", "pump", at_office="DE").value
-    assert status["DE"]["is"] == "unknown"

@@ -116,8 +116,8 @@ def test_a_dealing_at_the_epo_has_an_unknown_effect_in_the_states(dealing, law):
     assert findings(result) == ["HOLDS", "DOES_NOT_HOLD", "DOES_NOT_HOLD"]
 
 
-def test_a_licence_for_one_state_is_not_advised_to_extend_a_european_patent():
-    with pytest.raises(ScenarioError, match=r"European patent.* scope.* EP\b"):
+def test_a_licence_for_one_state_is_advised_to_validate_a_european_patent():
+    with pytest.raises(ScenarioError, match=r"validate the granted patent first.* write EP\b"):
         run(["EP", "DE"], filing("EP"), licence("EP", ["DE"]))
 
 

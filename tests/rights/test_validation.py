@@ -1,0 +1,212 @@
+"""A granted European patent in its states. The ordinary stories with their sources are the cases `ep-*`."""
+
+import pytest
+
+import ipchain
+from ipchain.api.export import table
+
+pytestmark = pytest.mark.slow
+
+both_modes = pytest.mark.parametrize("registers", ["one-title", "separate"])
+
+
+def step(day, verb, office, name="", **fields):
+    fields = {key.removesuffix("_"): value for key, value in fields.items()}
+    return {"at": day, **({"id": name} if name else {}), verb: {"right": "pump", "at_office": office, **fields}}
+
+
+def sale(day, office, name="sale", to="Birch", **fields):
+    return step(day, "assign", office, name, from_="Alder", to=to, **fields)
+
+
+FILING = step("2026-02-10", "register", "EP", kind="patent", owner="Alder")
+GRANT = step("2029-06-06", "grant", "EP")
+VALIDATION = step("2029-07-10", "extend", "EP", "validation", to=["DE", "FR", "GB", "LT"])
+VALIDATED = (FILING, GRANT, VALIDATION)
+
+
+def run(*steps, until="2031-10-01", **keys):
+    scenario = {
+        "ipchain": 1,
+        "title": "A European patent",
+        "consensus": "hub",
+        "offices": ["EP", "DE", "FR", "GB", "IT", "LT", "MT", "US"],
+        "parties": ["Alder", "Birch", "Cedar"],
+        "steps": [*steps, step(until, "query", "DE")],
+        "expect": [{"always": "due-dates"}],
+    }
+    result = ipchain.run(scenario | keys, keep_messages=False)
+    assert result.verdict == "holds", result
+    return result
+
+
+def statuses(result, **slots):
+    return {office: status["is"] for office, status in result.ask("status", "pump", **slots).value.items()}
+
+
+def effects(result, name="sale"):
+    value = result.ask("legal_effect", name).value
+    words = {"in-effect": "yes", "no-effect": "no", "unknown": "unknown"}
+    return [words[value[office]] for office in ("DE", "FR", "GB", "LT")]
+
+
+def owners(result):
+    titles = result.ask("owner", "pump").value.values()
+    in_law = {office: owners for title in titles for office, owners in title["in_law"].items()}
+    return {office: owners if owners == "unknown" else " ".join(owners) for office, owners in in_law.items()}
+
+
+def refusal(result, name):
+    return result.ask("outcome", name).answer.en
+
+
+def test_a_state_is_safe_from_opposition_when_the_epo_is():
+    value = run(*VALIDATED).ask("settles", "pump").value
+    assert set(value.values()) == {"2030-03-07"}
+    assert set(run(*VALIDATED, until="2030-03-06").ask("settles", "pump").value.values()) == {"open"}
+
+
+def test_a_state_that_nobody_named_is_not_known():
+    result = run(*VALIDATED, step("2029-10-10", "extend", "EP", to=["IT"]))
+    assert statuses(result) == dict.fromkeys(("DE", "FR", "GB", "LT"), "yes")
+    assert "only in the states in which it is validated" in result.ask("status", "pump").answer.en
+    assert [statuses(result, at_office=office)[office] for office in ("IT", "MT")] == ["unknown", "unknown"]
+
+
+@both_modes
+@pytest.mark.parametrize(
+    "steps",
+    [
+        (sale("2029-06-20", "EP"), VALIDATION),
+        (VALIDATION, sale("2029-07-20", "EP")),
+        (VALIDATION, sale("2029-07-20", "DE"), step("2029-07-25", "record", "EP")),
+    ],
+    ids=["before-validation", "at-the-epo", "recorded-there-later"],
+)
+def test_the_epos_recordal_leaves_unknown_only_what_a_recordal_would_change(steps, registers):
+    result = run(FILING, GRANT, *steps, step("2029-08-01", "record", "FR"), registers=registers)
+    assert effects(result) == ["yes", "yes", "unknown", "unknown"]
+    assert owners(result) == {"DE": "Birch", "FR": "Birch", "GB": "Birch", "LT": "unknown"}
+
+
+def test_a_second_buyer_does_not_prevail_over_one_that_the_epo_recorded():
+    rival = sale("2029-08-20", "FR", "rival", to="Cedar")
+    result = run(*VALIDATED, sale("2029-07-20", "EP"), rival, registers="separate")
+    assert (effects(result)[:2], effects(result, "rival")[:2]) == (["yes", "unknown"], ["no", "unknown"])
+
+
+@both_modes
+def test_the_dealings_in_the_application_reach_every_state(registers):
+    licence = step("2027-03-01", "license", "EP", "licence", from_="Alder", to="Cedar", territory=["EP"])
+    resale = step("2029-08-01", "assign", "FR", from_="Birch", to="Alder", territory=["FR"])
+    result = run(FILING, licence, sale("2027-06-21", "EP"), GRANT, VALIDATION, resale, registers=registers)
+    assert effects(result, "licence") == ["unknown"] * 4
+    assert owners(result) == {"DE": "Birch", "FR": "Alder", "GB": "Birch", "LT": "Birch"}
+    assert result.ask("licensees", "pump", at_office="FR").value == "unknown"
+
+
+@both_modes
+def test_a_sale_that_one_state_records(registers):
+    result = run(*VALIDATED, sale("2031-05-06", "GB"), registers=registers)
+    assert effects(result) == ["yes", "no", "yes", "no"]
+    assert owners(result) == {"DE": "Birch", "FR": "Birch", "GB": "Birch", "LT": "Alder"}
+
+
+def test_the_epo_lacks_a_sale_only_while_it_can_record_it():
+    def list_unrecorded(until):
+        rows = table(run(*VALIDATED, sale("2029-08-01", "GB"), until=until), "rights")
+        return {row["office"] for row in rows if row["unrecorded"]}
+
+    assert list_unrecorded("2030-03-06") == {"EP", "DE", "FR", "LT"}
+    assert list_unrecorded("2030-03-07") == {"DE", "FR", "LT"}
+
+
+@pytest.mark.parametrize(
+    "end",
+    [
+        (
+            step("2030-01-15", "oppose", "EP", "attack", by="Cedar"),
+            {"at": "2031-06-03", "decide": {"challenge": "attack", "at_office": "EP", "upheld": True}},
+        ),
+        (step("2031-06-03", "surrender", "EP"),),
+    ],
+    ids=["opposition", "request"],
+)
+def test_a_revocation_shows_everywhere_also_in_a_state_that_was_sold(end):
+    certificate = step("2029-08-04", "certify", "FR", "certificate", goods="batch", to="Cedar")
+    check = {"at": "2031-07-01", "id": "check", "verify": {"certificate_of": "certificate", "at_office": "GB"}}
+    query = step("2031-07-02", "query", "FR", "query")
+    result = run(*VALIDATED, sale("2029-08-01", "FR", territory=["FR"]), certificate, *end, check, query)
+
+    assert statuses(result) == dict.fromkeys(("EP", "DE", "FR", "GB", "LT"), "no")
+    assert "out of date" in result.ask("outcome", "check").answer.en
+    assert "in force" not in result.answer.steps[-2].became.en
+    rows = table(result, "rights")
+    assert {(row["status"], row["ended"]) for row in rows} == {("ceased", "2026-02-10")}
+    assert len(rows) == 5
+
+
+def test_a_pct_application_lasts_twenty_years_from_its_international_filing():
+    filing = step("2026-02-10", "register", "US", kind="patent", owner="Alder")
+    result = run(filing, step("2028-06-12", "extend", "US", to=["EP"]), GRANT, VALIDATION)
+    days = {office: status["day"] for office, status in result.ask("status", "pump").value.items()}
+    assert (days["DE"], days["FR"], days["GB"]) == ("2046-02-10", "2046-02-10", "2046-02-09")
+
+
+@pytest.mark.parametrize(("granted_on", "status"), [("2029-02-09", "no"), ("2029-02-20", "yes")])
+def test_a_state_owes_no_fee_for_the_year_of_the_grant(granted_on, status):
+    filing = step("2026-02-10", "register", "EP", kind="patent", owner="Alder", fees="played")
+    fee = step("2028-02-14", "pay", "EP", for_="annual-fee")
+    validation = step("2029-02-22", "extend", "EP", to=["DE"])
+    result = run(filing, fee, step(granted_on, "grant", "EP"), validation, until="2030-01-10")
+    assert statuses(result) == {"DE": status}
+
+
+def test_each_refusal_names_its_remedy():
+    result = run(
+        FILING,
+        step("2027-01-11", "extend", "EP", "early", to=["DE"], route="validation"),
+        GRANT,
+        VALIDATION,
+        step("2029-07-11", "extend", "EP", "malta", to=["MT"]),
+        step("2029-08-01", "oppose", "DE", "opposition", by="Birch"),
+        step("2029-10-10", "extend", "EP", "late", to=["IT"]),
+    )
+    assert "after its grant" in refusal(result, "early")
+    assert "'assume' its 'validation.within'" in refusal(result, "malta")
+    assert "'at_office: EP'" in refusal(result, "opposition")
+    assert "6 September 2029" in refusal(result, "late")
+
+
+def test_a_state_with_the_first_filing_needs_a_second_right():
+    filing = step("2026-02-10", "register", "DE", kind="patent", owner="Alder")
+    result = run(filing, step("2027-01-11", "extend", "DE", to=["EP"]), GRANT, VALIDATION)
+    assert "'priority_of'" in refusal(result, "validation")
+
+
+def test_a_second_validation_neither_revives_a_patent_nor_doubles_a_sold_one():
+    again = [step("2029-09-03", "extend", "EP", office, to=[office]) for office in ("FR", "GB")]
+    result = run(*VALIDATED, sale("2029-08-01", "FR", territory=["FR"]), step("2029-08-02", "surrender", "GB"), *again)
+    assert [result.ask("outcome", office).value for office in ("FR", "GB")] == ["no", "no"]
+    assert (statuses(result)["GB"], owners(result)["FR"]) == ("no", "Birch")
+
+
+def test_an_office_outside_the_epc_enters_its_national_phase_in_the_same_request():
+    result = run(FILING, step("2027-06-07", "grant", "EP"), step("2027-07-12", "extend", "EP", to=["DE", "US"]))
+    assert {row["office"]: row["route"] for row in table(result, "rights")} == {
+        "EP": "",
+        "DE": "validation",
+        "US": "pct",
+    }
+
+
+def test_an_absent_epo_may_hide_a_revocation():
+    proposal = {
+        "at": "2029-08-01",
+        "id": "out",
+        "propose": {"at_office": "DE", "decision": "expel-office", "office": "EP"},
+    }
+    ballots = {"vote": {"proposal": "out", "ballots": dict.fromkeys(("DE", "FR", "GB", "IT", "LT", "MT", "US"), "yes")}}
+    result = run(*VALIDATED, proposal, ballots, consensus="raft")
+    assert statuses(result, at_office="FR") == {"FR": "unknown"}
+    assert statuses(result, at_office="FR", as_of="2029-07-20") == {"FR": "yes"}
