@@ -142,7 +142,7 @@ def test_a_revocation_shows_everywhere_also_in_a_state_that_was_sold(end):
     assert "out of date" in result.ask("outcome", "check").answer.en
     assert "in force" not in result.answer.steps[-2].became.en
     rows = table(result, "rights")
-    assert {(row["status"], row["ended"]) for row in rows} == {("ceased", "2026-02-10")}
+    assert {(row["state"], row["ended"]) for row in rows} == {("ceased", "2026-02-10")}
     assert len(rows) == 5
 
 
