@@ -14,10 +14,11 @@ from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.actions import Assign, License, Pledge, Record
 from ipchain.rights.family import RightLookup, walk_family
 from ipchain.rights.legal_effect import FLAWS, LegalEffect, RecordalRoute
+from ipchain.rights.parts import RegisterPart
 from ipchain.rights.recorded_act import RecordedAct
 from ipchain.rights.recorded_dealings import EffectView
 from ipchain.rights.right import Right
-from ipchain.rights.scope import EUROPEAN_RECORDAL, withdraw_owners
+from ipchain.rights.scope import EUROPEAN_RECORDAL, EUROPEAN_TERRITORY, withdraw_owners
 from ipchain.rights.scope_of_effects import build_unknown_view, covers_offices
 from ipchain.rights.treaty_states import EPO
 from ipchain.rights.validation import is_validation_in
@@ -39,8 +40,6 @@ def limit_effects(
     acts = [act for act in acts if _get_root(act.action.right) in validated_roots]
     own_recordals = {view.reference for view in views if view.route is RecordalRoute.OWN and view.entered_on}
     references = _collect_european_recordals(acts) - own_recordals
-    if not references:
-        return views
 
     doubtful_references = set()
     for view in views:
@@ -51,7 +50,7 @@ def limit_effects(
     limited_views = [
         replace(view, effect=_UNKNOWN_EFFECT) if view.reference in doubtful_references else view for view in views
     ]
-    return (*_list_dealings_in_application(acts, views, office, find_right), *limited_views)
+    return (*_list_unjudged_dealings(acts, views, office, find_right), *limited_views)
 
 
 def _get_root(name: RightId) -> RightId:
@@ -75,21 +74,29 @@ def _get_rival(view: EffectView) -> str:
     return dict(view.effect.placeholder_values).get("rival", "")
 
 
-def _list_dealings_in_application(
+def _list_unjudged_dealings(
     acts: Sequence[RecordedAct], views: Sequence[EffectView], state: OfficeId, find_right: RightLookup
 ) -> Iterator[EffectView]:
-    """Yield an unknown effect for each dealing that the EPO recorded before the state had a part to judge."""
+    """Yield an unknown effect for each dealing in the European patent that the state's law has not judged."""
     judged_references = {view.reference for view in views}
     for act in acts:
         action = act.action
-        if act.register != EPO or act.refusal or act.reference in judged_references:
-            continue
-        if not isinstance(action, Assign | License | Pledge) or not covers_offices(act, EPO, state):
+        if act.reference in judged_references or not isinstance(action, Assign | License | Pledge):
             continue
         for right in walk_family(action.right, find_right):
             part = right.find_validated_part(state)
-            if part is not None and not part.is_void and act.executed_on <= part.registered_on:
-                yield replace(build_unknown_view(act, action, state, EUROPEAN_RECORDAL), right=right.id)
+            if part is not None and not part.is_void and (reason := _find_unjudged_reason(act, part)):
+                yield replace(build_unknown_view(act, action, state, reason), right=right.id)
+
+
+def _find_unjudged_reason(act: RecordedAct, part: RegisterPart) -> str:
+    """Return why the dealing may count in this part, or "": it concerns the application, or it names only the EPO."""
+    is_in_application = act.register == EPO and not act.refusal and act.all_days.received_on <= part.registered_on
+    if is_in_application:
+        return EUROPEAN_RECORDAL if covers_offices(act, EPO, part.office) else ""
+    if isinstance(act.action, Assign) or act.refusal not in {"", "recordal-too-late"}:
+        return ""
+    return EUROPEAN_TERRITORY if covers_offices(act, EPO) else ""
 
 
 def limit_owners(view: RightView, right: Right, acts: Sequence[RecordedAct]) -> RightView:

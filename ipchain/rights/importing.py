@@ -32,6 +32,7 @@ from ipchain.rights.right import Designation, EarlierRightClaim, Right
 from ipchain.rights.routes import link_to_basic_mark
 from ipchain.rights.ruling import AcceptedWithoutRight, Refused, RuleContext
 from ipchain.rights.title import ShareToken, Title, build_sole_title
+from ipchain.rights.validation import mark_imported_part
 
 _KINDS: Final = {kind.value: kind for kind in Kind}
 _STATES: Final = {state.value: state for state in State}
@@ -67,7 +68,7 @@ def import_rights(act: Import, case: RuleContext) -> Refused | AcceptedWithoutRi
         if case.law.has(clauses.IMPORT_AS_STATED):
             part = _add_stated_dates(part, holding, law, case.today)
         if existing_right is not None:
-            right = _add_part(existing_right, part, case)
+            right = _add_part(existing_right, mark_imported_part(part, existing_right, case), case)
         elif particulars:
             right = _build_right(holding, part, particulars.licence_goods, case)
             right = _add_particulars(right, particulars, case)

@@ -3,7 +3,8 @@
 The holder stays the same party, so its shares, licences and rank stay too. Each office enters the change in its own
 register. WIPO enters it once for all designations of an international registration, and notifies their offices (Madrid
 Regulations Rule 25(1)(a)(iv) and 27(1)(a); Hague Regulations Rule 21(1)(a)(ii)). That leaves the basic mark and the
-national rights as they are. A register that the right reaches later has the newest name from the start.
+national rights as they are. A register that the right reaches later has the newest name from the start,
+except that a validated European patent has the names of its grant.
 """
 
 from datetime import date
@@ -19,6 +20,7 @@ from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.parts import RegisterPart
 from ipchain.rights.right import NameChange, Right
 from ipchain.rights.ruling import Entered, Refused, RuleContext, Ruling
+from ipchain.rights.validation import list_later_states
 
 _CENTRAL_ROUTES: Final = frozenset({"madrid", "hague"})
 
@@ -54,6 +56,7 @@ def change_name(act: Record, case: RuleContext, right: Right) -> Ruling:
     registers = {part.office for part in parts} | {pending.office for pending in right.pending_designations}
     if right.international is not None:
         registers.add(INTERNATIONAL_BUREAU)
+    registers.update(list_later_states(right, case))
     other_registers = tuple(sorted(registers - {case.office}))
     change = NameChange(case.office, case.reference, holder, act.new_name, case.today, other_registers)
     return Entered(replace(right, name_changes=(*right.name_changes, change)))

@@ -210,3 +210,57 @@ def test_an_absent_epo_may_hide_a_revocation():
     result = run(*VALIDATED, proposal, ballots, consensus="raft")
     assert statuses(result, at_office="FR") == {"FR": "unknown"}
     assert statuses(result, at_office="FR", as_of="2029-07-20") == {"FR": "yes"}
+
+
+@pytest.mark.parametrize("registers", ["one-title", "cross-checked"])
+def test_a_state_may_be_assumed_to_take_the_epos_entry_as_its_own(registers):
+    assumption = {"all": {"ledger.counts_as_recordal": "yes"}}
+    result = run(*VALIDATED, sale("2029-07-20", "EP"), assume=assumption, registers=registers)
+    assert set(owners(result).values()) == {"Birch"}
+
+
+@both_modes
+@pytest.mark.parametrize(
+    "dealing",
+    [
+        step("2029-08-01", "license", "EP", "deal", from_="Alder", to="Cedar", territory=["EP"]),
+        step("2029-08-01", "license", "FR", "deal", from_="Alder", to="Cedar", territory=["EP"]),
+        step("2029-08-01", "pledge", "EP", "deal", from_="Alder", to="Cedar"),
+    ],
+    ids=["licence-at-the-epo", "licence-in-a-state", "pledge"],
+)
+def test_a_licence_or_pledge_after_the_grant_must_name_its_states(dealing, registers):
+    result = run(*VALIDATED, dealing, registers=registers)
+    assert effects(result, "deal") == ["unknown"] * 4
+    assert "name the states" in result.ask("legal_effect", "deal").answer.en
+
+
+def test_a_sale_that_the_epo_processes_across_the_grant_has_an_answer_in_every_state():
+    offices = {"EP": {"recordal_time": "3 months"}, "DE": {}, "FR": {}, "GB": {}, "LT": {}}
+    result = run(FILING, sale("2029-05-20", "EP"), GRANT, VALIDATION, offices=offices, registers="separate")
+    assert effects(result)[1:] == ["unknown"] * 3
+
+
+def test_a_new_name_in_one_state_does_not_reach_a_later_validation():
+    renaming = step("2029-07-20", "record", "FR", new_name="Alder Group")
+    result = run(*VALIDATED, renaming, step("2029-08-01", "extend", "EP", to=["IT"]))
+    assert [row["office"] for row in table(result, "rights") if row["owners"] == "Alder Group"] == ["FR"]
+
+
+def test_a_revocation_reaches_the_states_that_an_import_names(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "ep.csv").write_text(
+        "number,kind,owner,status,filing date,registration date,territory\n"
+        "EP100,patent,Alder,granted,2020-02-10,2025-12-03,DE;FR\n"
+    )
+    steps = [
+        step("2026-02-02", "oppose", "DE", "opposition", right="EP100", by="Birch"),
+        step("2026-02-03", "surrender", "EP", right="EP100"),
+    ]
+    scenario = {"ipchain": 1, "offices": ["EP", "DE", "FR"], "parties": ["Birch"], "steps": steps}
+    result = ipchain.run(scenario | {"holdings": {"EP": {"files": "ep.csv"}}})
+    assert result.verdict == "holds", result
+    assert {row["office"]: row["state"] for row in table(result, "rights")} == dict.fromkeys(
+        scenario["offices"], "ceased"
+    )
+    assert "'at_office: EP'" in refusal(result, "opposition")

@@ -134,6 +134,8 @@ def rests_on_european_recordal(record: RightState, state: OfficeId, book: Record
     """Return whether the EPO has recorded a sale of this validated part since the grant, and its state has not."""
     if record.parts[state].route != VALIDATION_ROUTE:
         return False
+    if book.laws[state].value("ledger.counts_as_recordal") is True and book.has_one_title:
+        return False
     registers = (list_recording_offices(sale, record, book) for sale in list_sales_since_grant(record))
     return any(EPO in offices and state not in offices for offices in registers)
 
@@ -154,6 +156,16 @@ def open_part(case: EntryContext) -> None:
     periods.update_lapse_day(case.book, record, case.office)  # a fee may have been missed before the request
     if european.parts[EPO].is_void:
         _make_void(case.part, case.day)
+
+
+def note_imported_part(record: RightState, case: EntryContext) -> None:
+    """Take a state's part as validated if both it and the EPO, as the first office, have imported a granted patent."""
+    if record.office_of_origin != EPO or case.office not in EUROPEAN_PATENT_STATES:
+        return
+    part = record.parts[case.office]
+    is_granted = PENDING_STATES.isdisjoint((part.state, record.parts[EPO].state))
+    if is_granted and case.book.has_clause(clauses.VALIDATION):
+        part.route = VALIDATION_ROUTE
 
 
 def _is_revocation(act: acts.Action, case: EntryContext) -> bool:

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from ipchain.analysis.checkers.second_reading.record import (
     LIVE_STATES,
+    VALIDATION_ROUTE,
     WIPO,
     Deal,
     EntryContext,
@@ -293,6 +294,8 @@ def note_designation(record: RightState, office: OfficeId, route: str) -> None:
             names[office] = None  # an earlier part at this office may have had a name of its own
         elif route in _TREATY_ROUTES:
             names[office] = names.setdefault(WIPO, names[""])
+        elif route == VALIDATION_ROUTE:
+            names[office] = None  # it has the names of the European grant, which are not tracked
 
 
 def find_name(record: RightState, party: str, office: OfficeId) -> str | None:
