@@ -104,13 +104,16 @@ def limit_owners(view: RightView, right: Right, acts: Sequence[RecordedAct]) -> 
 
 
 def _lacks_buyer(owners: Owners, state: OfficeId, acts: Sequence[RecordedAct], references: Collection[str]) -> bool:
-    """Return whether the buyer in one of these sales is neither an owner nor a predecessor of one."""
+    """Return whether the buyer in one of these sales is neither an owner nor a predecessor of one.
+
+    A sale that a register refused may still pass the title by contract.
+    """
     parties = {party for party, _, _ in owners}
     for act in reversed(acts):
         sale = act.action
         if act.is_award:
             return False
-        if not isinstance(sale, Assign) or act.refusal or state not in (sale.territory or (state,)):
+        if not isinstance(sale, Assign) or state not in (sale.territory or (state,)):
             continue
         if sale.assignee in parties:
             parties.add(sale.assignor)

@@ -28,7 +28,7 @@ from ipchain.rights.family import walk_family
 from ipchain.rights.legal_profile import Kind
 from ipchain.rights.register import Registers
 from ipchain.rights.right import Right
-from ipchain.rights.scope import Absence, ScopeLimit, find_scope_limit
+from ipchain.rights.scope import Absence, ScopeLimit, find_scope_limit, select_division_for
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import build_neighbours
@@ -132,7 +132,8 @@ class ScopeAtEnd:
         family = self._list_family(right_id)
         if not family:
             return None
-        right = next((member for member in family if member.find_part(office, self._day)), family[0])
+        right = next((member for member in family if member.find_part(office, self._day)), None)
+        right = right or select_division_for(office, family)
         return find_scope_limit(right, office, self._profiles.get(office), self._day, absences)
 
     def list_offices_with_part(self, right_id: str) -> tuple[OfficeId, ...]:

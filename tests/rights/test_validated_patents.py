@@ -4,6 +4,7 @@ import pytest
 
 import ipchain
 from ipchain.api.export import table
+from tests.support.wording.sentences import wording
 
 pytestmark = pytest.mark.slow
 
@@ -69,8 +70,13 @@ def test_a_state_is_safe_from_opposition_when_the_epo_is():
 def test_a_state_that_nobody_named_is_not_known():
     result = run(*VALIDATED, step("2029-10-10", "extend", "EP", to=["IT"]))
     assert statuses(result) == dict.fromkeys(("DE", "FR", "GB", "LT"), "yes")
-    assert "only in the states in which it is validated" in result.ask("status", "pump").answer.en
+    assert wording("scope.european-patent") in result.ask("status", "pump").answer.en
     assert [statuses(result, at_office=office)[office] for office in ("IT", "MT")] == ["unknown", "unknown"]
+
+
+def test_such_a_state_follows_the_epos_part_into_a_division():
+    result = run(*VALIDATED, sale("2029-08-01", "EP", territory=["EP", "DE"]))
+    assert statuses(result, at_office="IT") == {"IT": "unknown"}
 
 
 @both_modes
