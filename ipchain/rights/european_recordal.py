@@ -17,9 +17,15 @@ from ipchain.rights.legal_effect import FLAWS, LegalEffect, RecordalRoute
 from ipchain.rights.recorded_act import RecordedAct
 from ipchain.rights.recorded_dealings import EffectView
 from ipchain.rights.right import Right
-from ipchain.rights.scope import EUROPEAN_RECORDAL, withdraw_owners
+from ipchain.rights.scope import (
+    EUROPEAN_PATENT,
+    EUROPEAN_RECORDAL,
+    is_european_patent_for,
+    select_division_for,
+    withdraw_owners,
+)
 from ipchain.rights.scope_of_effects import build_unknown_view, covers_offices
-from ipchain.rights.treaty_states import EPO
+from ipchain.rights.treaty_states import EPO, EUROPEAN_PATENT_STATES
 from ipchain.rights.validation import is_validation_in
 from ipchain.rights.view import Owners, RightView
 
@@ -35,6 +41,8 @@ def limit_effects(
     """
     if office == EPO:
         return tuple(view for view in views if view.verb == "extend" or not _is_validated(view.right, find_right))
+    if office in EUROPEAN_PATENT_STATES:
+        views = tuple(_limit_in_unvalidated_state(view, find_right) for view in views)
     validated_roots = {_get_root(act.action.right) for act in acts if is_validation_in(act.action, office)}
     acts = [act for act in acts if _get_root(act.action.right) in validated_roots]
     own_recordals = {view.reference for view in views if view.route is RecordalRoute.OWN and view.entered_on}
@@ -60,6 +68,16 @@ def _get_root(name: RightId) -> RightId:
 
 def _is_validated(name: RightId, find_right: RightLookup) -> bool:
     return any(right.is_validated for right in walk_family(_get_root(name), find_right))
+
+
+def _limit_in_unvalidated_state(view: EffectView, find_right: RightLookup) -> EffectView:
+    """Withdraw "no right here" where a state's own register overlooks the division that has the EPO's part."""
+    if view.effect.reason != "no-right-here" or not _is_validated(view.right, find_right):
+        return view
+    family = list(walk_family(_get_root(view.right), find_right))
+    if not is_european_patent_for(select_division_for(view.office, family), view.office, view.contract_on):
+        return view
+    return replace(view, effect=LegalEffect(None, "unknown", None, EUROPEAN_PATENT))
 
 
 def _depends_on_recordal(view: EffectView, references: Collection[str]) -> bool:

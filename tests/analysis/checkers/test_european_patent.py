@@ -58,6 +58,13 @@ STORIES = {
     "revoked after a sale": [*VALIDATED, sale("FR", territory="[FR]"), *REVOCATION],
     "sold at the EPO": [*VALIDATED, sale("EP")],
     "sold before the validation": [*GRANT, sale("EP"), VALIDATION, request("record", "FR")],
+    "validated after a sale of another state": [
+        *GRANT,
+        request("extend", "EP", to="[FR]"),
+        sale("FR", territory="[FR]"),
+        request("extend", "EP", to="[DE]"),
+        request("record", "DE"),
+    ],
     "sold twice": [
         *VALIDATED,
         sale("DE"),

@@ -102,7 +102,7 @@ def reopen_sales(states: Collection[OfficeId], case: EntryContext) -> None:
     if case.book.has_one_title:
         for sale in get_history(record).sales[grant.sale_count :]:
             sale.recorded_at.difference_update(states)
-        if any(deal.is_recorded for deal in list_sales_since_grant(record)):
+        if any(deal.is_recorded and not deal.territory for deal in list_sales_since_grant(record)):
             record.pending_recordals |= dict.fromkeys(states, True)
         return
 
