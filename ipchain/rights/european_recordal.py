@@ -28,7 +28,6 @@ from ipchain.rights.scope import (
 )
 from ipchain.rights.scope_of_effects import build_unknown_view, covers_offices
 from ipchain.rights.treaty_states import EPO, EUROPEAN_PATENT_STATES
-from ipchain.rights.validation import is_validation_in
 from ipchain.rights.view import Owners, RightView
 
 _UNKNOWN_EFFECT: Final = LegalEffect(None, "unknown", None, EUROPEAN_RECORDAL)
@@ -45,7 +44,12 @@ def limit_effects(
         return tuple(view for view in views if view.verb == "extend" or not _is_validated(view.right, find_right))
     if office in EUROPEAN_PATENT_STATES:
         views = tuple(_limit_in_unvalidated_state(view, find_right) for view in views)
-    validated_roots = {_get_root(act.action.right) for act in acts if is_validation_in(act.action, office)}
+    european_roots = {_get_root(act.action.right) for act in acts if act.register == EPO or act.is_licence_for(EPO)}
+    validated_roots = {
+        root
+        for root in european_roots
+        if any(right.find_validated_part(office) for right in walk_family(root, find_right))
+    }
     acts = [act for act in acts if _get_root(act.action.right) in validated_roots]
     own_recordals = {view.reference for view in views if view.route is RecordalRoute.OWN and view.entered_on}
     references = _collect_european_recordals(acts) - own_recordals

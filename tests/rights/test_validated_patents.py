@@ -253,20 +253,36 @@ def test_a_new_name_in_one_state_does_not_reach_a_later_validation():
     assert [row["office"] for row in table(result, "rights") if row["owners"] == "Alder Group"] == ["FR"]
 
 
-def test_a_revocation_reaches_the_states_that_an_import_names(tmp_path, monkeypatch):
+@pytest.fixture
+def run_imported(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "ep.csv").write_text(
         "number,kind,owner,status,filing date,registration date,territory\n"
         "EP100,patent,Alder,granted,2020-02-10,2025-12-03,DE;FR\n"
     )
-    steps = [
-        step("2026-02-02", "oppose", "DE", "opposition", right="EP100", by="Birch"),
-        step("2026-02-03", "surrender", "EP", right="EP100"),
-    ]
-    scenario = {"ipchain": 1, "offices": ["EP", "DE", "FR"], "parties": ["Birch"], "steps": steps}
-    result = ipchain.run(scenario | {"holdings": {"EP": {"files": "ep.csv"}}})
-    assert result.verdict == "holds", result
-    assert {row["office"]: row["state"] for row in table(result, "rights")} == dict.fromkeys(
-        scenario["offices"], "ceased"
-    )
+
+    def run_steps(*steps, **keys):
+        scenario = {"ipchain": 1, "offices": ["EP", "DE", "FR", "LT"], "parties": ["Alder", "Birch"], "steps": [*steps]}
+        result = ipchain.run(scenario | {"holdings": {"EP": {"files": "ep.csv"}}} | keys)
+        assert result.verdict == "holds", result
+        return result
+
+    return run_steps
+
+
+def test_a_revocation_reaches_the_states_that_an_import_names(run_imported):
+    opposition = step("2026-02-02", "oppose", "DE", "opposition", right="EP100", by="Birch")
+    result = run_imported(opposition, step("2026-02-03", "surrender", "EP", right="EP100"))
+    assert [row["state"] for row in table(result, "rights")] == ["ceased"] * 3
     assert "'at_office: EP'" in refusal(result, "opposition")
+
+
+@both_modes
+def test_an_imported_patent_is_sold_at_the_epo_before_a_further_validation(run_imported, registers):
+    result = run_imported(
+        sale("2026-01-12", "EP", right="EP100"),
+        step("2026-01-20", "extend", "EP", right="EP100", to=["LT"]),
+        step("2026-02-02", "record", "LT", right="EP100"),
+        registers=registers,
+    )
+    assert result.ask("legal_effect", "sale").value == {"DE": "in-effect", "FR": "unknown", "LT": "in-effect"}

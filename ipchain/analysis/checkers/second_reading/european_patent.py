@@ -159,12 +159,13 @@ def open_part(case: EntryContext) -> None:
 
 
 def note_imported_part(record: RightState, case: EntryContext) -> None:
-    """Take a state's part as validated if both it and the EPO, as the first office, have imported a granted patent."""
-    if record.office_of_origin != EPO or case.office not in EUROPEAN_PATENT_STATES:
-        return
+    """Note the grant of a patent that the EPO imports, and take the parts that states add to it as validated."""
     part = record.parts[case.office]
-    is_granted = PENDING_STATES.isdisjoint((part.state, record.parts[EPO].state))
-    if is_granted and case.book.has_clause(clauses.VALIDATION):
+    if record.kind is not Kind.PATENT or part.state in PENDING_STATES or not case.book.has_clause(clauses.VALIDATION):
+        return
+    if case.office == EPO == record.office_of_origin:
+        record.european_grant = EuropeanGrant(record.copy_title(), 0, 0, 0)
+    elif record.european_grant and case.office in EUROPEAN_PATENT_STATES:
         part.route = VALIDATION_ROUTE
 
 
