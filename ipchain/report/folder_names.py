@@ -2,7 +2,7 @@
 
 Simulated runs are deterministic, so their inputs identify them. The same run replaces its folder. A changed scenario,
 version or setting gets a new folder, whose summary says what differs. An interrupted run never replaces a complete one.
-Different traces from the same code and inputs are a bug in ipchain, and both are kept.
+Without plugins, different traces from the same code and inputs are a bug in ipchain. Both are kept.
 
 A complete live run cannot be repeated, so it is never replaced.
 """

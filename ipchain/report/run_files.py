@@ -37,7 +37,7 @@ from ipchain.report.folder_names import RunIdentity, choose_folder
 from ipchain.report.junit import JUnitSuite, format_junit
 from ipchain.report.markdown import format_run_markdown
 from ipchain.report.provenance import Invocation, append_provenance
-from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary, collect_run_inputs, summarise
+from ipchain.report.summary import ASSUMED_LAW_NOTE, Differs, Summary, collect_run_inputs, summarise
 from ipchain.scenario.data.parsed_registers import ParsedRegister, encode_registers
 from ipchain.scenario.describing.writer import dump_resolved_yaml, list_files_to_store, select_source_to_store
 from ipchain.scenario.driver.gc_pause import gc_paused
@@ -157,7 +157,9 @@ def write_run_folder(
     """Write the run's folder below `runs` atomically. `language` is the page's; None means the scenario's.
 
     Raises ComputerError. Raises InvariantViolation, after writing, if the same code and inputs gave another trace
-    before. If a bug prevents the page, all other files and the trace are written before the error propagates.
+    before. A plugin's library is not among these, so a run with plugins is then repeated, and raises PluginError only
+    if it differs again. If a bug prevents the page, all other files and the trace are written before the error
+    propagates.
     """
     register_plugins(result.scenario.plugins)
     language = language or language_or_english(result.scenario.language)
@@ -171,7 +173,12 @@ def write_run_folder(
     while True:
         target = choose_folder(runs, result.scenario.name, result.seed, identity.may_replace)
         differs = identity.describe_difference(target.skipped_folders)
-        contradicts_earlier_run = any(map(identity.contradicts, target.skipped_folders))
+        contradicted_folders = list(filter(identity.contradicts, target.skipped_folders))
+        contradicts_earlier_run = bool(contradicted_folders)
+        if contradicts_earlier_run and result.scenario.plugins and _is_repeatable(result):
+            differs = Differs(contradicted_folders[-1].name, ("environment",))
+            contradicts_earlier_run = False
+
         summary = summarise(result, run_inputs, differs, run, causes)
         pages, diagram, page_error = _try_render_pages(run, summary, language)
         needs_trace = keep_trace or page_error is not None
@@ -190,6 +197,12 @@ def write_run_folder(
             invariant = "run.same-seed-same-trace"
             raise InvariantViolation(invariant, seed=result.seed, folder=str(target.folder), differs=differs)
         return WrittenRun(target.folder, outcome, summary, language, diagram, pages.data, pages.ledger_data)
+
+
+def _is_repeatable(result: Result) -> bool:
+    from ipchain.simulator.repetition import is_repeatable  # noqa: PLC0415 - few runs need a second process
+
+    return is_repeatable(result)
 
 
 @gc_paused()

@@ -118,7 +118,9 @@ class Differs(Struct, frozen=True):
     """How this run differs from an earlier one of the same name and seed, so that it got a folder of its own."""
 
     folder: str
-    what: Annotated[tuple[str, ...], Meta(description="fields of made_from; or code, inputs, ended, trace, unreadable")]
+    what: Annotated[
+        tuple[str, ...], Meta(description="fields of made_from; or code, inputs, environment, ended, trace, unreadable")
+    ]
 
 
 class Evidence(Struct, frozen=True):

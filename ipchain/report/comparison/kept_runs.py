@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from ipchain.errors import ComputerError, InvariantViolation
+from ipchain.foundation.plugins.mistakes import PluginError, make_nondeterminism_error
 from ipchain.foundation.user_files import translate_os_errors
 from ipchain.report.folder import OTHER_RUNS_FOLDER, prepare_runs_folder
 from ipchain.report.provenance import Stopwatch
@@ -68,7 +69,7 @@ def plan_rerun_jobs(
 def rerun_and_store(job: RerunJob) -> None:
     """Repeat the run and store it as `<staging_folder>/<cell>/seed-<seed>`.
 
-    Raises InvariantViolation if the trace differs, ComputerError if writing fails, and KeyboardInterrupt.
+    Raises InvariantViolation or PluginError if the trace differs, ComputerError if writing fails, or KeyboardInterrupt.
     """
     cell_folder = job.staging_folder / job.cell
     with translate_os_errors(job.staging_folder, OTHER_RUNS_FOLDER):
@@ -80,6 +81,9 @@ def rerun_and_store(job: RerunJob) -> None:
     result = run(scenario, signatures="ed25519" if job.signatures == "ed25519" else "ideal", strict=job.strict)
     if result.is_interrupted:  # its trace is cut short, and says nothing about determinism
         raise KeyboardInterrupt
+    if result.digest != job.trace_sha256 and scenario.plugins:
+        hint = "if a file or an environment variable that they read has changed, run again with --fresh"
+        raise PluginError(f"{make_nondeterminism_error(job.seed)}; {hint}")
     if result.digest != job.trace_sha256:
         invariant = "run.same-seed-same-trace"
         raise InvariantViolation(invariant, cell=job.cell, seed=job.seed, before=job.trace_sha256, now=result.digest)

@@ -41,7 +41,7 @@ from ipchain.simulator.comparisons.finished_runs import (
     record_sha256,
 )
 from ipchain.simulator.comparisons.opening_election import select_readings
-from ipchain.simulator.comparisons.run_inputs import hash_run_inputs
+from ipchain.simulator.comparisons.run_inputs import hash_run_inputs, runs_program
 from ipchain.simulator.comparisons.tally import (
     Asked,
     Check,
@@ -224,7 +224,7 @@ def compare(
         strict=strict,
         fail_fast=fail_fast,
         cache=cache,
-        fresh=fresh,
+        fresh_cells={name for name, cell in selected_cells.items() if fresh or runs_program(cell)},
         has_plugins=bool(scenario.plugins),
         omits_opening_election=compares_models,
         progress=progress,
@@ -360,7 +360,7 @@ class _RunCollector:
         strict: bool,
         fail_fast: bool,
         cache: RunCache,
-        fresh: bool,
+        fresh_cells: set[str],
         has_plugins: bool,
         omits_opening_election: bool,
         progress: Callable[[Standing], None] | None,
@@ -371,7 +371,7 @@ class _RunCollector:
         self._strict = strict
         self._fail_fast = fail_fast
         self._cache = cache
-        self._fresh = fresh
+        self._fresh_cells = fresh_cells
         self._has_plugins = has_plugins
         self._omits_opening_election = omits_opening_election
         self._progress = progress
@@ -383,7 +383,7 @@ class _RunCollector:
         self._total = len(tasks)
         uncached_tasks: list[RunTask] = []
         for task in tasks:
-            run = None if self._fresh else self._cache.get(task.cache_key)
+            run = None if task.cell in self._fresh_cells else self._cache.get(task.cache_key)
             if run is None:
                 uncached_tasks.append(task)
             else:

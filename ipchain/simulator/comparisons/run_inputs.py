@@ -6,16 +6,19 @@ are left out. A field that is missing there costs a rerun; one that is wrongly t
 
 import hashlib
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
 from dataclasses import fields, is_dataclass, replace
 from datetime import date
 from enum import Enum
 from fractions import Fraction
 from functools import cache
+from importlib.util import find_spec
+from pathlib import Path
 from typing import Any, Final
 
 from msgspec import Struct
 
-from ipchain.foundation.plugins.plugin import Description
+from ipchain.foundation.plugins.plugin import INSTALLED_PREFIX, Description, Plugin, list_entry_points
 from ipchain.scenario.completing.guarantees import has_short_trace
 from ipchain.scenario.data.parsed_registers import ParsedRegister
 from ipchain.scenario.model import Scenario
@@ -46,7 +49,40 @@ _SCALAR_TYPES: Final = (str, int, float, Fraction, date, Enum, type(None))
 
 def hash_run_inputs(cell: Scenario) -> str:
     """Compute the digest of what decides a cell's runs. Comments, prose and other cells do not change it."""
-    return hash_value(drop_unused_protocols(cell))
+    cell = drop_unused_protocols(cell)
+    packages = sorted({package for plugin in cell.plugins for package in _list_packages(plugin)})
+    return hash_value((cell, [_stamp_package(package) for package in packages]))
+
+
+def runs_program(cell: Scenario) -> bool:
+    """Return whether the cell's protocol is another program. No digest covers the libraries that it loads."""
+    return any(plugin.description.programs for plugin in drop_unused_protocols(cell).plugins)
+
+
+def _list_packages(plugin: Plugin) -> set[str]:
+    """List the installed packages that a plugin imports or is part of."""
+    from ipchain.foundation.plugins.imports import list_imported_packages  # noqa: PLC0415 - few comparisons have plugins
+
+    if not plugin.reference.startswith(INSTALLED_PREFIX):
+        return list_imported_packages(plugin.files)
+    entry_point = list_entry_points(plugin.kind).get(plugin.reference.removeprefix(INSTALLED_PREFIX))
+    return {entry_point.module.partition(".")[0]} if entry_point else set()
+
+
+def _stamp_package(name: str) -> list[tuple[str, int, int]]:
+    """List the path, size and modification time of a package's code files. Reading a large one would take seconds."""
+    stamps = []
+    with suppress(ValueError, OSError):  # `__main__` may have no spec
+        spec = find_spec(name)
+        if spec is None:
+            return []
+        files = [Path(spec.origin)] if spec.origin else []
+        for folder in spec.submodule_search_locations or ():
+            files += [file for file in Path(folder).rglob("*") if file.suffix in {".py", ".so", ".pyd"}]
+        for file in sorted(files):
+            status = file.stat()
+            stamps.append((str(file), status.st_size, status.st_mtime_ns))
+    return stamps
 
 
 def drop_unused_protocols(cell: Scenario) -> Scenario:
