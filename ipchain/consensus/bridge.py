@@ -40,7 +40,7 @@ from ipchain.foundation.plugins.child import (
     is_same_program,
     resolve_command,
 )
-from ipchain.foundation.plugins.mistakes import BrokenProgram, PluginError
+from ipchain.foundation.plugins.mistakes import BrokenProgram, PluginError, UnresponsiveProgram
 from ipchain.foundation.trace.events import CopyConfirmed
 from ipchain.ledger.block import Batch
 
@@ -380,11 +380,15 @@ class Bridge:
             log = self._child.log.format_excerpt()
         when = f"at '{do}' of {self.context.me} at {now // SECOND}.{now % SECOND:06} s"
         message = f"a mistake in the plugin '{self.settings.plugin.name}': {when}, its program {failure}"
-        error_type = PluginError if isinstance(failure, ReplicaFailed) and do != "hello" else BrokenProgram
         # Failures that differ only in numbers count as one finding, and shrinking preserves this key.
         failure_key = re.sub(r"\d+", "N", str(failure))
         log_note = f"its log ends with {log!r}" if log else "its log is empty"
-        return error_type(f"{message}; {log_note}", failure_key)
+        message += f"; {log_note}"
+        if do == "hello":
+            return BrokenProgram(message, failure_key)
+        if isinstance(failure, ReplicaFailed):
+            return PluginError(message, failure_key)
+        return UnresponsiveProgram(message, failure_key)
 
 
 class ReadingBridge(Bridge):

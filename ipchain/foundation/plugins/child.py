@@ -170,6 +170,7 @@ class Child:
             os.set_blocking(descriptor, False)
 
         self._owner_pid: int | None = os.getpid()
+        self._has_answered = False
         self.log = ChildLog()
         self.lines = count()
         self.nodes = count()
@@ -211,6 +212,7 @@ class Child:
             if b"\n" in chunk[:-1]:
                 raise ChildFailed(f"wrote several lines, beginning {bytes(line[:60])!r} (log to standard error)")
             if chunk.endswith(b"\n"):
+                self._has_answered = True
                 return bytes(line)
 
             # A much longer interval means that this process was suspended, which is not the program's delay.
@@ -221,7 +223,7 @@ class Child:
             if exit_status is not None and not chunk and (exit_status != 0 or is_overdue):
                 raise ReplicaFailed(f"ended with status {exit_status}")
             if is_overdue:
-                raise ChildFailed(_describe_missing_answer(bytes(line), patience_s))
+                raise ChildFailed(_describe_missing_answer(bytes(line), patience_s, has_answered=self._has_answered))
             exit_status = self._process.poll()
 
     def _read_output(self, timeout_s: float) -> bytes:
@@ -263,8 +265,10 @@ class Child:
                 self.log.append(os.read(self._errors, _CHUNK_BYTES))
 
 
-def _describe_missing_answer(partial_line: bytes, patience_s: float) -> str:
+def _describe_missing_answer(partial_line: bytes, patience_s: float, *, has_answered: bool) -> str:
     """Say that no whole line came in time, with the remedy that fits the part that did."""
+    if not partial_line and has_answered:  # so it does flush its lines
+        return f"gave no answer in {patience_s} s (look for an endless loop or a deadlock, or raise 'patience_s')"
     if not partial_line:
         return f"gave no answer in {patience_s} s (flush each line, or raise 'patience_s')"
 

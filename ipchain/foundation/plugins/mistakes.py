@@ -37,7 +37,11 @@ class PluginError(UsageError):
 
 
 class BrokenProgram(PluginError):
-    """A plugin's program hangs or writes an invalid response. This ends a search too: each seed could wait as long."""
+    """A plugin's program cannot be used under any schedule, for example because it does not start."""
+
+
+class UnresponsiveProgram(BrokenProgram):
+    """A program hangs or answers wrongly during a run. This finding ends a search: each seed could wait as long."""
 
 
 class CodeNotAllowed(UsageError):

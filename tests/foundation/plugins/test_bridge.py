@@ -96,12 +96,13 @@ def test_a_bad_child_ends_the_run_with_office_time_and_log(tmp_path, misdeed, ca
 
 
 @pytest.mark.broad
-@pytest.mark.parametrize(("misdeed", "code"), [("sys.exit(7)", 1), (HANG, 2)])
-def test_a_search_keeps_a_death_as_a_finding_and_ends_at_a_hang(tmp_path, misdeed, code):
+@pytest.mark.parametrize(("misdeed", "findings"), [("sys.exit(7)", 4), (HANG, 1), ("answer(n=0)", 1)])
+def test_a_search_keeps_a_death_as_a_finding_and_ends_at_a_hang(tmp_path, misdeed, findings):
     story(tmp_path, plugin(misdeed, 1 if misdeed == HANG else 60))
     ended, said = command("fuzz small.ipchain.yaml --allow-code --seeds 1-4 --jobs 2", tmp_path)
 
-    assert (ended, len(re.findall(r"seed \d: ", said))) == (code, 4 if code == 1 else 1)
+    assert (ended, len(re.findall(r"(?m)^seed \d: ", said))) == (1, findings)
+    assert len(list(tmp_path.glob("found/*.yaml"))) == findings
     assert_children_end(tmp_path)
 
 

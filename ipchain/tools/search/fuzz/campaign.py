@@ -92,6 +92,7 @@ class Played:
         counts: The entries and rights of a run without consensus, and how many of them the independent oracle of the
             law has checked.
         excuses: Why each of the `uncounted` checks is not guaranteed.
+        ends_search: Whether a plugin's program hung or answered wrongly, so that `ipchain fuzz` goes no further.
     """
 
     seed: int
@@ -106,6 +107,7 @@ class Played:
     sent: frozenset[str] = frozenset()
     counts: tuple[tuple[str, int], ...] = ()
     excuses: tuple[str, ...] = ()
+    ends_search: bool = False
 
     @property
     def broken(self) -> tuple[str, ...]:

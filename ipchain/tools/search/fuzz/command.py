@@ -27,7 +27,12 @@ from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.labels import label_message_id
 from ipchain.errors import ComputerError, UsageError
 from ipchain.foundation.names import MINUTE
-from ipchain.foundation.plugins.mistakes import BrokenProgram, PluginError, make_nondeterminism_error
+from ipchain.foundation.plugins.mistakes import (
+    BrokenProgram,
+    PluginError,
+    UnresponsiveProgram,
+    make_nondeterminism_error,
+)
 from ipchain.foundation.user_files import (
     Output,
     check_folder,
@@ -41,6 +46,7 @@ from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import truncate
 from ipchain.report.build import find_commit
 from ipchain.scenario.checking.single_seed import explain_single_seed
+from ipchain.scenario.completing.guarantees import MESSAGES_KEEP_RULES
 from ipchain.scenario.describing.writer import dump_editable_yaml, list_companion_files, list_distinct_expectations
 from ipchain.scenario.files import SUFFIX
 from ipchain.scenario.loader import load, load_cells, to_scenario_text
@@ -65,7 +71,9 @@ from ipchain.tools.search.fuzz.law import EPC_TARGET, LAW_TARGET, LAW_TARGETS, s
 from ipchain.tools.search.fuzz.ledgers import LEDGERS_TARGET
 from ipchain.tools.search.fuzz.options import FuzzOptions
 from ipchain.tools.search.fuzz.overlay import is_kept
+from ipchain.tools.search.fuzz.saved_checks import with_optional_fault_coverage, without_untestable_audit
 from ipchain.tools.search.fuzz.schedule import LATEST_DRAW, Draw, is_at_least, preload
+from ipchain.tools.search.protocol_plugins import names_plugin
 from ipchain.tools.search.shrinking.arguments import REGRESSIONS
 from ipchain.tools.search.shrinking.reproduction import CRASH, PLUGIN_CRASH, name_check
 
@@ -83,6 +91,10 @@ _REPEATED_ONE_IN: Final = 100
 """One in this many schedules is run again under other hash seeds, up to `_MAX_REPEATED` in total."""
 _MAX_REPEATED: Final = 50
 _OTHER_FOLDER: Final = "another folder with --found DIR"
+_NO_AUDIT: Final = (
+    "Votes and terms were not audited. The check 'messages-keep-rules' needs a 'durable_state' on the protocol's "
+    "records and messages (docs/extend/plugins.md#terms-votes-and-records)."
+)
 _is_finding: Final = recognise(r"\A# Written by ipchain fuzz ")
 
 
@@ -156,7 +168,9 @@ def run_campaign(target: str, *, search: FuzzOptions, output: OutputOptions) -> 
                     if is_saved:
                         for breach in result.breaches:
                             findings.setdefault((breach.check, breach.kind), lineage)
-                    if search.fail_fast:
+                    if result.ends_search:
+                        print("  The search ends here, because every further schedule could fail in the same way.")
+                    if search.fail_fast or result.ends_search:
                         break
                 elif prints_progress and monotonic_ns() - last_progress_ns > _PROGRESS_INTERVAL_NS:
                     last_progress_ns = monotonic_ns()
@@ -191,6 +205,11 @@ def run_campaign(target: str, *, search: FuzzOptions, output: OutputOptions) -> 
     elif not output.quiet:
         _print_coverage(campaign, _label_checks(campaign, first_schedule))
         _print_unchecked_expectations(unchecked, search.generator_version)
+        if findings and first_schedule.has_code and names_plugin(target):
+            override = shlex.quote(f"plugins.{first_schedule.consensus.name}.protocol={target}")
+            print(escape_controls(f"Saved schedules run a copy of the plugin. To test an edit, add --set {override}"))
+        if _lacks_audit(campaign, first_schedule):
+            print(_NO_AUDIT)
         _print_totals(campaign, record, planned_count, search.shard)
         if hint := explain_single_seed("--seeds", search.seeds or ""):
             print(hint)
@@ -344,7 +363,10 @@ def _run_batch(
     results = []
     for lineage in batch:
         build_schedule = partial(_build_schedule, target, cells, search, lineage)
-        results.append((lineage, _run_schedule(target, build_schedule, lineage[-1], search)))
+        result = _run_schedule(target, build_schedule, lineage[-1], search)
+        results.append((lineage, result))
+        if result.ends_search:
+            break
     return results
 
 
@@ -358,10 +380,12 @@ def _run_schedule(target: str, build_schedule: Callable[[], Scenario], seed: int
         result = play_for(target, build_schedule(), search.signatures)
     except (MemoryError, ComputerError):
         raise
-    except BrokenProgram as error:
-        raise BrokenProgram(f"seed {seed}: {error}") from None
     except PluginError as error:
-        return Played(seed, "", 0, 0, (PLUGIN_CRASH,), (), (Breach(PLUGIN_CRASH, str(error), (error.place,)),))
+        ends_search = isinstance(error, UnresponsiveProgram)
+        if isinstance(error, BrokenProgram) and not ends_search:
+            raise BrokenProgram(f"seed {seed}: {error}") from None
+        breach = Breach(PLUGIN_CRASH, str(error), (error.place,))
+        return Played(seed, "", 0, 0, (PLUGIN_CRASH,), (), (breach,), ends_search=ends_search)
     except Exception:  # noqa: BLE001 - the seed and all schedules before it are kept
         traceback_text = traceback.format_exc().rstrip()
         last_line = traceback_text.rpartition("\n")[2]
@@ -410,6 +434,10 @@ def _save_schedule(
         options += " --byzantine"
     check_names = ", ".join(name_check(check, schedule.expect) for check in failed_checks)
     header = f"# Written by ipchain fuzz {target}{options}, seed {seed}. Breaks {check_names}.\n"
+    if schedule.plugins:
+        schedule = with_optional_fault_coverage(schedule)
+    if names_plugin(target) and CRASH not in failed_checks:
+        schedule = without_untestable_audit(schedule, search.signatures)
     text = header + dump_editable_yaml(replace(schedule, ask=()))
     name = f"{schedule.name}{SUFFIX}"
 
@@ -536,6 +564,15 @@ def _print_coverage(campaign: Campaign, check_labels: Mapping[str, str]) -> None
     for label, names in (("never sent", never_sent), ("never refused as", campaign.never_refused)):
         if names:
             print(f"  {label}: {', '.join(names)}")
+
+
+def _lacks_audit(campaign: Campaign, schedule: Scenario) -> bool:
+    """Return whether no schedule audited a user's own protocol. A variant of a built-in one needs no declarations."""
+    has_own_protocol = any(
+        plugin.kind == "protocol" and not plugin.description.variant_of for plugin in schedule.plugins
+    )
+    audit_ids = {expectation.id for expectation in schedule.expect if expectation.check == Always(MESSAGES_KEEP_RULES)}
+    return has_own_protocol and campaign.tested.keys().isdisjoint({MESSAGES_KEEP_RULES, *audit_ids})
 
 
 def _print_unchecked_expectations(unchecked: Sequence[Expectation], draw: Draw) -> None:
