@@ -77,17 +77,18 @@ def import_register(
 
     async def exchange() -> Exit:
         async with connect_when_ready(data_folder) as client:
-            registers = (await check_office(client, office, data_folder)).registers
-            if source not in registers:
-                raise UsageError(f"{source} is not in this network; write one of {', '.join(sorted(registers))}")
+            await check_office(client, office, data_folder)
             await wait_until_current(client)
             async with asyncio.timeout(TIMEOUT_S):
                 law = (await client.law()).law
                 governance = await client.read_governance()
+                registers = (await client.standing()).registers
             if me in governance.suspended:
                 standing = "is suspended" if me in governance.members else "is not a member"
                 print(f"refused: {office} {standing}, so it cannot import")
                 return Exit.FAILURE
+            if source not in registers:
+                raise UsageError(f"{source} is not in this network; write one of {', '.join(sorted(registers))}")
 
             holdings, particulars = _read_rights(files, mapping, source, law, registers, skips=skip_unreadable)
             designated = sorted({code for holding in holdings for code in holding.territory})

@@ -42,6 +42,7 @@ from ipchain.governance.amendment import (
 from ipchain.governance.constitution import Constitution
 from ipchain.governance.errors import GovernanceError
 from ipchain.governance.motions import (
+    AdmitNewOffice,
     AdmitOffice,
     Ballot,
     ChangeWeight,
@@ -243,9 +244,16 @@ class Council:
         ends += (closes_at for closes_at, _ in self._closings[:1])
         return min(ends, default=None)
 
-    def set_law(self, *, has_named_changes: bool, has_severability: bool = False) -> None:
-        """Say whether the ledger's law has the clauses `named-changes` and `severability`. Call this between blocks."""
-        record = replace(self.voting_record, has_named_changes=has_named_changes, has_severability=has_severability)
+    def set_law(
+        self, *, has_named_changes: bool, has_severability: bool = False, has_new_offices: bool = False
+    ) -> None:
+        """Say which of these clauses the ledger's law has. Call this between blocks."""
+        record = replace(
+            self.voting_record,
+            has_named_changes=has_named_changes,
+            has_severability=has_severability,
+            has_new_offices=has_new_offices,
+        )
         self._state = replace(self._state, voting_record=record)
 
     def get_poll(self, name: str) -> Poll | None:
@@ -355,7 +363,7 @@ def apply_entry(
     """Apply one entry to the state."""
     record = standing.voting_record
     events: tuple[_RootEvent, ...] = ()
-    if act is None or (needs_named_changes(act) and not record.has_named_changes):
+    if act is None or _needs_later_edition(record, act):
         ruling = UNREADABLE  # as for the versions that know only older editions
     elif isinstance(act, Notice):
         ruling = GovernanceRuling(_check_notice(standing, office, act.name))
@@ -371,6 +379,12 @@ def apply_entry(
 
     root = digest_of((standing.root, height, index, at, entry, ruling.reason))
     return _record_events(replace(standing, voting_record=record, root=root), events), ruling, events
+
+
+def _needs_later_edition(record: VotingRecord, act: GovernanceAct) -> bool:
+    if needs_named_changes(act) and not record.has_named_changes:
+        return True
+    return isinstance(act, Motion) and isinstance(act.content, AdmitNewOffice) and not record.has_new_offices
 
 
 def apply_block_end(standing: GovernanceState, height: Height, at: Micros) -> Progress:

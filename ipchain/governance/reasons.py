@@ -16,6 +16,7 @@ REASONS: Final = (
     "motion-exists",
     "period-impossible",
     "code-impossible",
+    "keys-impossible",
     "office-unknown",
     "office-is-member",
     "version-missing",

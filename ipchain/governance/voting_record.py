@@ -29,6 +29,7 @@ from ipchain.governance.constitution import Constitution, build_electorate
 from ipchain.governance.electorate import Electorate
 from ipchain.governance.errors import GovernanceError
 from ipchain.governance.motions import (
+    AdmitNewOffice,
     AdmitOffice,
     AdmitWithVotes,
     AmendRule,
@@ -56,6 +57,7 @@ from ipchain.governance.tally import (
     find_certain_outcome,
     tally_ballots,
 )
+from ipchain.identity.keys import is_public_key
 
 MAX_VOTING_PERIOD_US: Final = 100 * 365 * 24 * 60 * MINUTE
 """A hundred years: no vote is open for longer, so that a stated period cannot overflow the ledger's time."""
@@ -136,8 +138,8 @@ class GovernanceRuling(Struct, frozen=True):
 class VotingRecord(Struct, frozen=True):
     """The constitution in force, all polls in the order of their proposal, and the time of the latest act.
 
-    `has_named_changes` and `has_severability` say that the ledger's law has those clauses. Periods follow the
-    `calendar` only under the first.
+    `has_named_changes`, `has_severability` and `has_new_offices` say that the ledger's law has those clauses. Periods
+    follow the `calendar` only under the first.
     """
 
     constitution: Constitution
@@ -146,6 +148,7 @@ class VotingRecord(Struct, frozen=True):
     has_named_changes: bool = False
     calendar: LedgerCalendar = NO_DATES
     has_severability: bool = False
+    has_new_offices: bool = False
 
     def find_period_end(self, at: Micros, period_us: Micros) -> Micros:
         """Find the first moment after a period that begins at `at`."""
@@ -287,6 +290,8 @@ def check_motion_content(constitution: Constitution, content: Content) -> str:
     match content:
         case AdmitWithVotes(votes=votes) if not all(0 <= weight <= MAX_VOTING_WEIGHT for _, weight in votes):
             return "amendment-impossible"
+        case AdmitNewOffice(keys=keys) if len(set(filter(is_public_key, keys))) < len(keys):
+            return "keys-impossible"
         case AdmitOffice(office):
             is_valid_code = len(office) == 2 and office.isascii() and office.isalpha() and office.isupper()
             if office in constitution.members:

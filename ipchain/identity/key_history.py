@@ -190,6 +190,12 @@ def build_initial_key_history(network: str, members: Mapping[OfficeId, PublicKey
     )
 
 
+def select_offices(history: KeyHistory, offices: Collection[OfficeId]) -> KeyHistory:
+    """Return the history of these offices alone."""
+    tenures = {(office, role): keys for (office, role), keys in history.tenures.items() if office in offices}
+    return replace(history, tenures=tenures)
+
+
 def apply_key_change(
     history: KeyHistory,
     signed: SignedKeyChange,

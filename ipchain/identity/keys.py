@@ -14,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from operator import itemgetter
 from typing import Final, Protocol
 
-from nacl.bindings import crypto_sign
+from nacl.bindings import crypto_core_ed25519_is_valid_point, crypto_sign
 from nacl.exceptions import BadSignatureError
 from nacl.signing import SigningKey, VerifyKey
 
@@ -173,6 +173,11 @@ class Ed25519Verifier:
     def about(self, height: Height) -> "Ed25519Verifier":
         """Return self: these keys never change."""
         return self
+
+
+def is_public_key(key: bytes) -> bool:
+    """Return whether these bytes are a valid Ed25519 public key."""
+    return len(key) == _PUBLIC_KEY_BYTES and crypto_core_ed25519_is_valid_point(key)
 
 
 def is_signed_with_key(

@@ -43,7 +43,13 @@ SIGNER_CHANGED: Final = "signer-changed"
 NEEDS_NEWER_KEYS: Final = "needs-newer-keys"
 
 _SIGNATURE_FAULTS: Final = frozenset(
-    {certificate.ISSUER_NOT_SIGNED, certificate.ENTRY_NOT_SIGNED, certificate.NOT_DECIDED, certificate.VOUCHER_WRONG}
+    {
+        certificate.ISSUER_UNKNOWN,
+        certificate.ISSUER_NOT_SIGNED,
+        certificate.ENTRY_NOT_SIGNED,
+        certificate.NOT_DECIDED,
+        certificate.VOUCHER_WRONG,
+    }
 )
 """The reasons that a genuine certificate gets if the verifier lacks a key."""
 
@@ -272,7 +278,7 @@ def _check_with_any_key(file: CertificateFile, keys: ConsortiumKeys) -> str:
 
 
 def _may_be_due_to_newer_key(reason: str, file: CertificateFile, keys: ConsortiumKeys) -> bool:
-    """Return whether a key change that these keys do not cover could explain this fault of the certificate."""
+    """Return whether a change of keys or members that these keys do not cover could explain this fault of the certificate."""
     covers_certificate = keys.height is not None and keys.height >= file.extract.height
     if reason not in _SIGNATURE_FAULTS or covers_certificate or keys.is_simulated:
         return False
@@ -292,7 +298,7 @@ def _may_be_due_to_newer_key(reason: str, file: CertificateFile, keys: Consortiu
         return False
 
     try:
-        if is_signed_with_unknown_key(cert.entry, history):
+        if cert.entry.content.office not in history.offices or is_signed_with_unknown_key(cert.entry, history):
             return True
         return reason != certificate.ENTRY_NOT_SIGNED and find_signing_key(cert.entry, history) is not None
     except EncodingError:

@@ -139,6 +139,7 @@ _CODES_BY_LAYER: Final[Mapping[ReasonFamily, Mapping[Layer | None, tuple[str, ..
         _COMMON_GROUND: (
             "name-missing", "motion-exists", "code-impossible", "office-unknown", "version-missing", "entry-impossible",
             "unknown-motion", "choice-unknown", "period-impossible", "not-a-member", "no-vote", "office-is-member",
+            "keys-impossible",
             "amendment-impossible", "too-late", "voted-before", "still-open", "closed-before", "period-too-short",
             "date-impossible", "notice-given", "withdrawal-impossible",
         ),

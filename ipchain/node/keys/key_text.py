@@ -9,13 +9,12 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from nacl.bindings import crypto_core_ed25519_is_valid_point
-
 from ipchain.errors import ComputerError
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.text_files import decode_text
 from ipchain.foundation.user_files import note_input
 from ipchain.identity.did import parse_did
+from ipchain.identity.keys import is_public_key
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
 from ipchain.problems import InvalidValue, Problem, truncate
@@ -73,7 +72,7 @@ def parse_public_key(text: str) -> bytes | InvalidValue:
         message = f"'{truncate(text, 20)}' is not a public key"
         return InvalidValue("E206", message, "copy the 64 digits (0-9, a-f) from the office's card")
     key = bytes.fromhex(text)
-    if not crypto_core_ed25519_is_valid_point(key):
+    if not is_public_key(key):
         return InvalidValue("E206", f"'{truncate(text, 20)}' is not a valid Ed25519 key", "copy it once more")
     return key
 

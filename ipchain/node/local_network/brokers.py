@@ -26,6 +26,7 @@ def start_brokers(folder: Path, state: NetworkState) -> NetworkState:
     """Start every broker that is not running. Raises BrokerProblem; brokers started before the error keep running."""
     idle = [region for region in state.regions if not is_process_running(state, region.name)]
     if not idle:
+        write_state(folder, state)
         return state
     program = find_program(state.make)
     with ExitStack() as reservations:
@@ -45,6 +46,19 @@ def start_brokers(folder: Path, state: NetworkState) -> NetworkState:
                 state = msgspec.structs.replace(state, processes={**state.processes, region.name: broker})
                 write_state(folder, state)
     return state
+
+
+def lists_offices(state: NetworkState) -> bool:
+    """Whether the brokers' configuration names each office, so that they must restart for a further one."""
+    return state.make is Make.NATS or len(state.regions) > 1
+
+
+def stop_brokers(state: NetworkState) -> bool:
+    """Stop the brokers that were started from this folder, and return whether any ran."""
+    running = [region.name for region in state.regions if is_process_running(state, region.name)]
+    for name in running:
+        process.end(state.processes[name])
+    return bool(running)
 
 
 def configure_brokers(folder: Path, state: NetworkState) -> tuple[tuple[str, ...], ...]:
@@ -119,10 +133,7 @@ def revoke(folder: Path, state: NetworkState, office: OfficeId, *, reissue: bool
     else:
         bar_mark.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         write_private(bar_mark, b"")
-    running = [region.name for region in state.regions if is_process_running(state, region.name)]
-    for name in running:
-        process.end(state.processes[name])
-    return start_brokers(folder, state) if running else state
+    return start_brokers(folder, state) if stop_brokers(state) else state
 
 
 def is_process_running(state: NetworkState, name: str) -> bool:

@@ -9,8 +9,9 @@ from typing import Final
 from ipchain.errors import ComputerError
 from ipchain.foundation.names import OfficeId
 from ipchain.node.local_network.brokers import is_process_running
+from ipchain.node.local_network.folder import list_local_offices
 from ipchain.node.local_network.offices import build_early_exit_error, start_tracked_process
-from ipchain.node.local_network.state import NetworkState, list_certified_offices
+from ipchain.node.local_network.state import NetworkState
 from ipchain.node.storage.atomic_files import put_file
 from ipchain.node.storage.disk import FolderOnDisk
 
@@ -56,7 +57,7 @@ def read_gateway_address(folder: Path, office: OfficeId) -> str:
 def start_gateways(folder: Path, state: NetworkState) -> NetworkState:
     """Start every gateway that does not run, on its former port if that is free, and wait until all listen."""
     logs = {}
-    for office in list_certified_offices(folder, state):
+    for office in list_local_offices(folder, state):
         if not is_process_running(state, format_gateway_name(office)):
             home = folder.absolute() / "offices" / office
             port = _choose_port(read_gateway_address(folder, office))

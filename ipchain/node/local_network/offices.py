@@ -21,8 +21,8 @@ from ipchain.node.broker.server import guarded
 from ipchain.node.control_client import OfficeGone, connect
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.keys import read_consortium
-from ipchain.node.local_network.folder import CONSORTIUM_FILE, has_test_keys, locate_office_keys
-from ipchain.node.local_network.state import NetworkState, format_folder_option, list_certified_offices, write_state
+from ipchain.node.local_network.folder import CONSORTIUM_FILE, list_local_offices, locate_office_keys
+from ipchain.node.local_network.state import NetworkState, format_folder_option, write_state
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 
 
@@ -43,7 +43,7 @@ def create_missing_stores(folder: Path, state: NetworkState) -> tuple[OfficeId, 
     """Create a store for every office that never had one. Return the offices that lost theirs; they get none."""
     consortium = read_consortium(folder / CONSORTIUM_FILE)
     lost = []
-    for office in list_certified_offices(folder, state):
+    for office in list_local_offices(folder, state):
         keys = locate_office_keys(folder, office)
         data = locate_office_data(folder, office)
         identity = consortium.build_store_identity(office)
@@ -65,7 +65,7 @@ _QUOTED_LINES: Final = 3
 def build_node_arguments(folder: Path, state: NetworkState, office: OfficeId) -> tuple[str, ...]:
     """Return the arguments of `ipchain` that run this office; with `--new` until it has had a store."""
     common_arguments = ("node", office, "--broker", str(state.get_office_broker_address(office)))
-    if not has_test_keys(folder, state):
+    if not locate_office_keys(folder, office).exists():
         # The office runs on its own computer, inside its folder.
         return (
             *common_arguments,
@@ -91,12 +91,12 @@ def start_offices(folder: Path, state: NetworkState) -> NetworkState:
     Raises UsageError if the keys need a passphrase. Raises ComputerError if an office exits or has lost its store; the
     others then keep running.
     """
-    if not has_test_keys(folder, state):
+    if not list_local_offices(folder, state):
         raise UsageError(
             "these offices have keys of their own, which open with a passphrase; start each with 'ipchain node'"
         )
     lost = create_missing_stores(folder, state)
-    offices = [office for office in list_certified_offices(folder, state) if office not in lost]
+    offices = [office for office in list_local_offices(folder, state) if office not in lost]
     started_manually = list_started_elsewhere(folder, state)
     for office in offices:
         running = state.processes.get(office)

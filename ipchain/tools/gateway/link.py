@@ -48,6 +48,11 @@ class OfficeConnection:
                 self.registers = status.registers
             return self._client
 
+    async def refresh_registers(self) -> None:
+        """Ask the office for `registers` again. Raises as `get_client` does."""
+        client = await self.get_client()
+        self.registers = (await client.standing()).registers
+
     async def close(self) -> None:
         """Close the connection."""
         await self._exit_stack.aclose()

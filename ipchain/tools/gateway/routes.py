@@ -179,7 +179,12 @@ async def file(call: Call) -> Response:
     reference = _to_reference(key)
     if verb not in VERBS:
         raise Refusal(404, "unknown-act", f"there is no act '{truncate(verb)}'", f"use one of {', '.join(VERBS)}")
-    action = parse_act(verb, await call.read_body(MAX_BODY_BYTES), call.connection.registers)
+    body = await call.read_body(MAX_BODY_BYTES)
+    try:
+        action = parse_act(verb, body, call.connection.registers)
+    except Refusal:
+        await call.connection.refresh_registers()  # it may name an office that has just been admitted
+        action = parse_act(verb, body, call.connection.registers)
     if isinstance(action, Identified) and not CONTRACT_ONCE.is_in_version((await call.office.law()).law):
         detail = f"'contract' needs the edition {EDITION_2027_05} of the law, which this network has not adopted"
         raise Refusal(400, "invalid", detail, "leave it out, or adopt the edition with 'ipchain node law'")

@@ -251,6 +251,7 @@ class Gateway:
         self._log.note(request.scope[_TOKEN_KEY].name, act, reference)
 
     async def _serve_openapi(self, call: Call) -> Response:
+        await self._link.refresh_registers()
         document = openapi(self._link.registers, reads_need_token=self._needs_token(call.request))
         return build_json_response({**document, "servers": [{"url": parse_prefix(call.request) or "/"}]})
 
