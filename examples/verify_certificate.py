@@ -801,13 +801,15 @@ def check_proof(model, certificate, keys):
 
 
 def may_need_newer_keys(reason, certificate, keys, issuer_signatures):
-    """True if a key that is missing from outdated keys could explain this reason."""
+    """True if a key or member that is missing from outdated keys could explain this reason."""
     entry, wrong = certificate.entry, "entry-signature-wrong"
-    if reason not in {"issuer-signature-wrong", wrong, NOT_FINAL, "voucher-wrong"}:
+    if reason not in {"issuer-not-a-member", "issuer-signature-wrong", wrong, NOT_FINAL, "voucher-wrong"}:
         return False
     if len({keys.signed(*signature) for signature in issuer_signatures}) > 1:
         return False
     body = decode(entry.body, BODIES, reason)
+    if all(key.office != body.office for key in keys.keys):
+        return True
     signed = ("transaction", entry.body, entry.signature)
     if hasattr(body, "key"):
         if body.network != keys.network or not is_signature(body.key, body.network, *signed):
@@ -830,9 +832,9 @@ def verify(raw_certificate, raw_keys):
     # Was it ever right? Here the issuer and the vouchers may use any key that they have had.
     ever = {office for seats in keys.members for office in seats.weights}
     need(file.network == keys.network, "other-network")
-    need(issuer in {*ever, *keys.other_members, *keys.former_other_members}, "issuer-not-a-member")
     offices = [office for office, _ in certificate.vouchers]
     try:
+        need(issuer in {*ever, *keys.other_members, *keys.former_other_members}, "issuer-not-a-member")
         need(keys.signed(*on_block), "issuer-signature-wrong")
         body = check_entry(certificate, keys)
         check_proof(file.model, certificate, keys)

@@ -356,6 +356,7 @@ def submit_request(
 _ADMISSION_REFUSALS: Final[Mapping[str, str]] = {
     "too-long": "it exceeds the message size limit of 32 KiB",
     "no-key": "it does not hold the key with which it would have to sign",
+    "not-admitted": "the members have not admitted it yet",
     "mempool-full": "too many entries are waiting; try again later",
 }
 

@@ -44,7 +44,7 @@ from ipchain.node.keys.key_file import MODERATE_COST, Argon2Cost, derive_public_
 from ipchain.node.keys.key_store import adopt_pending_key, create_next_key, list_later_key_files, open_key
 from ipchain.node.local_network.state import format_status_advice
 from ipchain.node.storage.disk import FolderOnDisk
-from ipchain.office.mempool import DROPPED, NO_KEY
+from ipchain.office.mempool import DROPPED, NO_KEY, NOT_ADMITTED
 from ipchain.office.recovery.record_chain import StoreIdentity
 from ipchain.office.used_references import NUMBER_USED
 from ipchain.rights.clauses import MEMBERS_REVOKE
@@ -63,6 +63,7 @@ _REFUSALS: Final[dict[str, str]] = {
         "and two thirds of the other members for a revocation"
     ),
     NO_KEY: "it holds no valid event key; enter the change at another office",
+    NOT_ADMITTED: "the members have not admitted it yet; enter the change at another office",
     KEY_CHANGES_BY_FILE_ONLY: "under this protocol, a consensus key changes only with 'ipchain consortium renew'",
     DROPPED: "it was invalid for a time; enter it again",
 }

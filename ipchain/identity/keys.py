@@ -177,7 +177,7 @@ class Ed25519Verifier:
 
 def is_public_key(key: bytes) -> bool:
     """Return whether these bytes are a valid Ed25519 public key."""
-    return len(key) == _PUBLIC_KEY_BYTES and crypto_core_ed25519_is_valid_point(key)
+    return len(key) == PUBLIC_KEY_BYTES and crypto_core_ed25519_is_valid_point(key)
 
 
 def is_signed_with_key(

@@ -278,7 +278,7 @@ def _check_with_any_key(file: CertificateFile, keys: ConsortiumKeys) -> str:
 
 
 def _may_be_due_to_newer_key(reason: str, file: CertificateFile, keys: ConsortiumKeys) -> bool:
-    """Return whether a change of keys or members that these keys do not cover could explain this fault of the certificate."""
+    """Return whether a later change of keys or members could explain this fault of the certificate."""
     covers_certificate = keys.height is not None and keys.height >= file.extract.height
     if reason not in _SIGNATURE_FAULTS or covers_certificate or keys.is_simulated:
         return False

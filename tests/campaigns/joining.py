@@ -130,8 +130,9 @@ class GrowingNetwork:
 
     def check_refusals(self, candidate):
         key = f"early{candidate}-0"
-        response = self.file_until_decided(candidate, key, "register", mark_named(key))
-        assert (response.json["state"], response.json["reason"]) == ("refused", "unknown-office"), response
+        filing = f"node file {candidate} register right={key} kind=trade-mark owner=ann --reference {key}"
+        assert "not admitted" in self.run(filing, 1).stdout
+        assert self.network.gateways[candidate].file(key, "register", mark_named(key)).code == (503, "not-admitted")
         self.refused_keys.append(key)
         assert self.designate(candidate).status == 400
         assert "not a member" in self.run(f"node import {candidate} marks.csv", 1).stdout
@@ -220,6 +221,10 @@ class GrowingNetwork:
         self.run(f"node import {office} marks.csv", 1)
         self.hold_vote(f"admit {office}", others, number=2)
         self.clients.wait_for_filings(self.members)
+        for key, response in list(self.clients.acknowledged.items()):
+            if key.startswith(office) and response.get("reason") == "office-suspended":
+                del self.clients.acknowledged[key]
+                self.refused_keys.append(key)
         assert "cy" in self.run(f"node show {office} {office}-71").stdout
 
 
@@ -251,7 +256,7 @@ def run_joining(folder, model, founders, *, old=ROOT, is_late=False, is_full_mem
     faults += find_faults(Outcome(growing.clients.acknowledged, ledgers, 0, set()))
     for office, blocks in ledgers.items():
         states = {entry["reference"]: entry["state"] for block in blocks for entry in block["entries"]}
-        faults += (f"{key} is not refused at {office}" for key in growing.refused_keys if states[key] != "refused")
+        faults += (f"{key} took effect at {office}" for key in growing.refused_keys if states.get(key) == "final")
         if any(old["hash"] != new["hash"] for old, new in zip(old_blocks, blocks, strict=False)):
             faults.append(f"{office} has other blocks than the old release committed")
     return len(growing.clients.acknowledged), faults

@@ -33,6 +33,7 @@ from typing import NamedTuple
 
 from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.control_client import connect
+from ipchain.node.keys import make_keys
 from ipchain.rights.clauses import EDITIONS
 from ipchain.version import VERSION
 from tests.support.node.gateway_harness import BEARER, TOKEN, Endpoint, mark_named
@@ -101,7 +102,8 @@ class Gateway(Endpoint):
 class MixedNetwork:
     """Offices and gateways on loopback, each from the checkout that it was last started with."""
 
-    def __init__(self, folder, broker_port, gateways):
+    def __init__(self, folder, broker_port, gateways, *, is_encrypted=False):
+        self.key_option = "--passphrase-file passphrase" if is_encrypted else "--test-keys"
         self.folder = folder
         self.broker_port = broker_port
         self.gateways = gateways
@@ -122,12 +124,22 @@ class MixedNetwork:
         self.checkouts[name] = checkout
 
     def restart_office(self, office, checkout):
-        options = f"--consortium network/consortium.yaml --broker 127.0.0.1:{self.broker_port} --test-keys"
+        options = f"--consortium network/consortium.yaml --broker 127.0.0.1:{self.broker_port} {self.key_option}"
         self.restart(office, checkout, f"node {office} {options} {'' if office in self.processes else '--new'}")
 
     def restart_gateway(self, office, checkout):
         port = self.gateways[office].port
         self.restart(f"gateway-{office}", checkout, f"gateway {office} --port {port} --token-file token")
+
+    def make_keys(self, office):
+        """Create the keys in the office's folder, and return the path of its card."""
+        keys = f"network/offices/{office}/keys"
+        if self.key_option == "--test-keys":
+            make_keys(self.folder / keys, "upgrade", office, None)
+        else:
+            command = f"node keygen {office} --network upgrade --keys {keys} {self.key_option}"
+            assert self.spawn("command", ROOT, command).wait() == 0
+        return f"{keys}/public-keys.yaml"
 
     def fetch_law(self, office):
         async def ask():
@@ -167,20 +179,27 @@ class MixedNetwork:
 
 
 @contextmanager
-def start_old_network(folder, old, model, settings="", offices=()):
+def start_old_network(folder, old, model, settings="", offices=(), *, up_options="", is_encrypted=False):
     if not offices:
         offices = ("AU", "EM", "RU") if model in {"raft", "hub"} else ("AU", "EM", "JP", "RU")
     consensus = f"{{model: {model}, {settings}}}" if settings else model
     scenario = f"ipchain: 1\ntitle: Upgrade\nduration: 1 min\noffices: [{', '.join(offices)}]\nconsensus: {consensus}\n"
     (folder / "upgrade.ipchain.yaml").write_text(scenario)
-    (folder / "token").touch(0o600)
-    (folder / "token").write_text(TOKEN)
+    for name in ("token", "passphrase"):
+        (folder / name).touch(0o600)
+        (folder / name).write_text(TOKEN)
 
     with ExitStack() as ports:
         gateways = {office: Gateway(ports.enter_context(ReservedPort("127.0.0.1")).number) for office in offices}
-        network = MixedNetwork(folder, ports.enter_context(ReservedPort("127.0.0.1")).number, gateways)
+        broker_port = ports.enter_context(ReservedPort("127.0.0.1")).number
+        network = MixedNetwork(folder, broker_port, gateways, is_encrypted=is_encrypted)
         try:
-            up = network.spawn("network", old, f"network up upgrade.ipchain.yaml --port {network.broker_port}")
+            source = "upgrade.ipchain.yaml"
+            if is_encrypted:
+                cards = " ".join(map(network.make_keys, offices))
+                assert network.spawn("network", old, f"consortium make {source} {cards}").wait() == 0
+                source = "--consortium consortium.yaml"
+            up = network.spawn("network", old, f"network up {source} --port {broker_port} {up_options}")
             assert up.wait() == 0
             for office in offices:
                 network.restart_office(office, old)

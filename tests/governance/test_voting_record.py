@@ -24,6 +24,7 @@ from ipchain.governance.errors import (
 )
 from ipchain.governance.motions import (
     KIND_OF,
+    AdmitNewOffice,
     AdmitOffice,
     AdmitWithVotes,
     AmendRule,
@@ -49,6 +50,7 @@ from ipchain.governance.voting_record import (
     close_due,
     propose,
 )
+from ipchain.identity.keys import Ed25519Signer
 from ipchain.sentences.reasons import VOTE_REASONS
 from tests.support.governance.planting import planted
 
@@ -178,6 +180,7 @@ def refused_to_propose(office=QM, motion=MOTION, record=None):
     return ruling.reason
 
 
+KEYS = tuple(Ed25519Signer(QX, "pilot", bytes([number]) * 32).public_key for number in range(4))
 DIGEST = "ab" * 32
 RULES = ChangeRules("upgrade", 3, 4, "all", more_than=False, veto=(), period_us=MINUTE)
 
@@ -190,6 +193,12 @@ RULES = ChangeRules("upgrade", 3, 4, "all", more_than=False, veto=(), period_us=
         ("code-impossible", AdmitOffice(OfficeId("qy"))),
         ("code-impossible", AdmitOffice(OfficeId("QYZ"))),
         ("code-impossible", AdmitOffice(OfficeId("ÄÖ"))),
+        ("", AdmitNewOffice(OfficeId("QY"), KEYS)),
+        ("office-is-member", AdmitNewOffice(QX, KEYS)),
+        ("code-impossible", AdmitNewOffice(OfficeId("qy"), KEYS)),
+        ("keys-impossible", AdmitNewOffice(OfficeId("QY"), (*KEYS[:3], KEYS[0]))),
+        ("keys-impossible", AdmitNewOffice(OfficeId("QY"), (*KEYS[:3], KEYS[3][:31]))),
+        ("keys-impossible", AdmitNewOffice(OfficeId("QY"), (*KEYS[:3], bytes(32)))),
         ("", SuspendOffice(QX)),
         ("office-unknown", SuspendOffice(STRANGER)),
         ("", ReadmitOffice(QX)),
@@ -311,6 +320,7 @@ def test_every_kind_of_decision_has_its_motion_and_its_canonical_bytes():
     contents = [AdmitOffice(QX), SuspendOffice(QX), ReadmitOffice(QX), ChangeWeight(QX, 3), RULES, Upgrade("2")]
     contents += [RevokeEntry(DIGEST), ExpelOffice(QX), ChangeRulesWithQuorum(*astuple(RULES), (1, 2))]
     contents += [AdmitWithVotes(QX, (("weights", 8),)), AmendRule("", veto=()), AmendRule("upgrade", quota=(3, 4))]
+    contents += [AdmitNewOffice(QX, KEYS)]
 
     assert {Motion("m", content).kind for content in contents} == set(KINDS)
     assert set(KIND_OF) == set(map(type, contents))

@@ -1,0 +1,78 @@
+"""A slice of the campaign `joining`, and what else a newcomer meets on real offices.
+
+`test_rolling_upgrade` plants the bugs that `find_faults` must find.
+"""
+
+import shutil
+
+import pytest
+
+from tests.campaigns.joining import FOUNDERS, run_joining, start_growing_network
+from tests.campaigns.rolling_upgrade import wait_for
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.broad
+def test_two_offices_join_a_single_founder_and_are_full_members(tmp_path):
+    _, faults = run_joining(tmp_path, "raft", FOUNDERS[:1], is_full_member=True)
+    assert faults == []
+
+
+@pytest.mark.broad
+def test_a_founder_with_the_old_file_stops_and_continues_with_the_new_one(tmp_path):
+    _, faults = run_joining(tmp_path, "pbft", FOUNDERS, is_late=True)
+    assert faults == []
+
+
+def test_two_offices_join_a_single_founder_under_load_through_nats(tmp_path):
+    _, faults = run_joining(tmp_path, "raft", FOUNDERS[:1], up_options="--program nats-server")
+    assert faults == []
+
+
+@pytest.mark.broad
+def test_a_ballot_after_the_deciding_one_is_recorded(tmp_path):
+    with start_growing_network(tmp_path, "raft", ("EM", "LT", "MT")) as growing:
+        growing.hold_vote("suspend MT", ["EM", "LT"])
+        wait_for(lambda: "adopted" in growing.run("node motions MT").stdout, "the decision")
+        assert "EM yes, LT yes, MT no" in growing.run("node vote MT suspend-MT-1 no").stdout
+
+
+@pytest.mark.broad
+def test_a_network_is_restored_to_a_block_before_an_admission_and_admits_the_office_again(tmp_path):
+    file = "network/consortium.yaml"
+    with start_growing_network(tmp_path, "raft", ["EM"]) as growing:
+        network = growing.network
+        growing.run("node file EM register right=kept kind=trade-mark owner=ann")
+        growing.run("node backup EM EM.db")
+        card = growing.add("PT")
+        assert "restart every office" in growing.run(f"node propose EM admit PT --card {card}", 1).stdout
+        growing.restart_in_turn(["EM"])
+        growing.start_candidate("PT")
+        assert "--card" in growing.run("node propose EM admit PT", 1).stdout
+        assert "admit PT" in growing.run(f"node propose EM expel PT --card {card}", 2).stderr
+        growing.hold_vote("admit PT", ["EM"], f"--card {card}")
+
+        for office in ("EM", "PT"):
+            process = network.processes.pop(office)
+            process.kill()
+            process.wait()
+            shutil.rmtree(tmp_path / f"network/offices/{office}/data")
+            keys = f"network/offices/{office}/keys"
+            growing.run(
+                f"node rotate {office} consensus --keys {keys} --recovery {keys} --consortium {file} --test-keys"
+            )
+        recover = f"consortium recover {file} EM.db EM-consensus-change.yaml"
+        assert "missing: PT" in growing.run(recover, 2).stderr
+        growing.run(f"{recover} PT-consensus-change.yaml")
+        growing.run(f"node restore EM EM.db --consortium {file}")
+        network.processes["EM"] = process  # so that it starts without --new
+
+        growing.restart_in_turn(["EM", "PT"])
+        growing.hold_vote("admit PT", ["EM"], f"--card {card}")
+        growing.run_until_success("node import PT marks.csv")
+        growing.restart_in_turn(["EM", "PT"])
+        growing.run_until_success("certify network/offices/PT --right PT-71 --force")
+        growing.run("consortium keys EM --out current.keys.json")
+        growing.run("verify PT-PT-71.certificate.txt --keys current.keys.json")
+        growing.run("node show PT kept")
