@@ -1,6 +1,6 @@
 """Let two offices that were unknown at founding join real offices in turn, while clients file through their gateways.
 
-    python -m tests.campaigns.joining [--models raft pbft] [--founders 4] [--program nats-server] [--encrypted]
+    python -m tests.campaigns.joining [--models raft pbft] [--founders 4] [--program nats] [--encrypted]
                                       [--late] [--old [COMMIT_OR_FOLDER]] [--full-member]
 
 Each run founds a network on loopback, and takes the steps of docs/operate/joining.md for PT and then EE. What a
@@ -52,9 +52,11 @@ FOUNDERS = ("EM", "IT", "LT", "MT")
 NEWCOMERS = ("PT", "EE")
 """EE sorts before all others, so it would move their seats if those followed the codes."""
 
+MAX_ATTEMPTS = 60
+
 MARKS = """\
 Application number,Mark,Status,Filing date,Registration date,Expiry date,Owner,Nice classes
-71,KELVA,Registered,2024-02-07,2024-08-19,2034-02-07,ann,30
+900071,KELVA,Registered,2024-02-07,2024-08-19,2034-02-07,ann,30
 """
 
 
@@ -90,6 +92,7 @@ class GrowingNetwork:
         results = []
 
         def succeeds():
+            assert len(results) < MAX_ATTEMPTS
             results.append(self.run(command, None))
             assert "Traceback" not in results[-1].stderr, results[-1]
             return results[-1].returncode == 0
@@ -207,17 +210,17 @@ class GrowingNetwork:
         self.run(f"consortium keys {self.members[0]} --out before.keys.json")
         places = f"--consortium network/consortium.yaml --keys {home}/keys --at-window {home}/data"
         self.run(f"node rotate {office} event {places} {self.network.key_option}")
-        self.run(f"node file {office} assign right={office}-71 assignor=ann assignee=cy")
-        self.run_until_success(f"certify {home} --right {office}-71 --force")
+        self.run(f"node file {office} assign right={office}-900071 assignor=ann assignee=cy")
+        self.run_until_success(f"certify {home} --right {office}-900071 --force")
         self.clients.wait_for_filings(self.members)
         self.run(f"consortium keys {self.members[0]} --out current.keys.json")
-        verify = f"verify {office}-{office}-71.certificate.txt --keys"
+        verify = f"verify {office}-{office}-900071.certificate.txt --keys"
         self.run(f"{verify} current.keys.json")
         for outdated_keys in ("before.keys.json", "founding.keys.json", "network/consortium.yaml"):
             self.run(f"{verify} {outdated_keys}", 3)
 
         others = [member for member in self.members if member != office]
-        self.hold_vote(f"expel {office}", self.members)
+        self.hold_vote(f"expel {office}", others)
         self.run(f"node import {office} marks.csv", 1)
         self.hold_vote(f"admit {office}", others, number=2)
         self.clients.wait_for_filings(self.members)
@@ -225,7 +228,7 @@ class GrowingNetwork:
             if key.startswith(office) and response.get("reason") == "office-suspended":
                 del self.clients.acknowledged[key]
                 self.refused_keys.append(key)
-        assert "cy" in self.run(f"node show {office} {office}-71").stdout
+        assert "cy" in self.run(f"node show {office} {office}-900071").stdout
 
 
 @contextmanager
@@ -266,7 +269,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--models", nargs="+", choices=MODELS, default=MODELS)
     parser.add_argument("--founders", type=int, choices=(1, 2, 3, 4), default=4)
-    parser.add_argument("--program", default="mosquitto")
+    parser.add_argument("--program", choices=("mosquitto", "nats"), default="mosquitto")
     parser.add_argument("--encrypted", action="store_true")
     parser.add_argument("--late", action="store_true")
     parser.add_argument("--old", nargs="?", const=LAST_RELEASE, help="default: the last release")

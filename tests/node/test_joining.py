@@ -26,7 +26,7 @@ def test_a_founder_with_the_old_file_stops_and_continues_with_the_new_one(tmp_pa
 
 
 def test_two_offices_join_a_single_founder_under_load_through_nats(tmp_path):
-    _, faults = run_joining(tmp_path, "raft", FOUNDERS[:1], up_options="--program nats-server")
+    _, faults = run_joining(tmp_path, "raft", FOUNDERS[:1], up_options="--program nats")
     assert faults == []
 
 
@@ -39,7 +39,8 @@ def test_a_ballot_after_the_deciding_one_is_recorded(tmp_path):
 
 
 @pytest.mark.broad
-def test_a_network_is_restored_to_a_block_before_an_admission_and_admits_the_office_again(tmp_path):
+@pytest.mark.parametrize("backed_up", ["EM", "PT"], ids=["before the admission", "only the newcomer"])
+def test_a_grown_network_is_restored_from_one_backup(backed_up, tmp_path):
     file = "network/consortium.yaml"
     with start_growing_network(tmp_path, "raft", ["EM"]) as growing:
         network = growing.network
@@ -52,27 +53,30 @@ def test_a_network_is_restored_to_a_block_before_an_admission_and_admits_the_off
         assert "--card" in growing.run("node propose EM admit PT", 1).stdout
         assert "admit PT" in growing.run(f"node propose EM expel PT --card {card}", 2).stderr
         growing.hold_vote("admit PT", ["EM"], f"--card {card}")
+        growing.run_until_success("node import PT marks.csv")
+        growing.run("node backup PT PT.db")
 
         for office in ("EM", "PT"):
-            process = network.processes.pop(office)
-            process.kill()
-            process.wait()
+            network.processes[office].kill()
+            network.processes[office].wait()
             shutil.rmtree(tmp_path / f"network/offices/{office}/data")
             keys = f"network/offices/{office}/keys"
             growing.run(
                 f"node rotate {office} consensus --keys {keys} --recovery {keys} --consortium {file} --test-keys"
             )
-        recover = f"consortium recover {file} EM.db EM-consensus-change.yaml"
+        recover = f"consortium recover {file} {backed_up}.db EM-consensus-change.yaml"
         assert "missing: PT" in growing.run(recover, 2).stderr
         growing.run(f"{recover} PT-consensus-change.yaml")
-        growing.run(f"node restore EM EM.db --consortium {file}")
-        network.processes["EM"] = process  # so that it starts without --new
+        growing.run(f"node restore {backed_up} {backed_up}.db --consortium {file}")
+        del network.processes["PT" if backed_up == "EM" else "EM"]  # so that it starts with --new
 
         growing.restart_in_turn(["EM", "PT"])
-        growing.hold_vote("admit PT", ["EM"], f"--card {card}")
+        if backed_up == "EM":
+            growing.hold_vote("admit PT", ["EM"], f"--card {card}")
         growing.run_until_success("node import PT marks.csv")
+        growing.run_until_success("node file EM register right=later kind=trade-mark owner=ann --reference later")
         growing.restart_in_turn(["EM", "PT"])
-        growing.run_until_success("certify network/offices/PT --right PT-71 --force")
+        growing.run_until_success("certify network/offices/PT --right PT-900071 --force")
         growing.run("consortium keys EM --out current.keys.json")
-        growing.run("verify PT-PT-71.certificate.txt --keys current.keys.json")
+        growing.run("verify PT-PT-900071.certificate.txt --keys current.keys.json")
         growing.run("node show PT kept")
