@@ -237,6 +237,20 @@ def test_both_verifiers_ask_for_newer_keys_only_if_theirs_are_older_than_the_cer
         assert verify_with_example(certificate, keys) == reason
 
 
+@pytest.mark.parametrize("is_listed", [False, True], ids=["unknown", "observer"])
+def test_both_verifiers_ask_for_newer_keys_if_the_issuer_may_have_been_admitted_since(networks, is_listed):
+    ours, _ = networks[False]
+    issuer = ours.certificate.certificate.issuer
+    first, *_ = ours.keys.members
+    founders = replace(first, weights={office: weight for office, weight in first.weights.items() if office != issuer})
+    public_keys = tuple(key for key in ours.keys.keys if is_listed or key.office != issuer)
+
+    for height, reason in ((None, NEEDS_NEWER_KEYS), (ours.keys.height, "issuer-not-a-member")):
+        keys = replace(ours.keys, members=(founders,), keys=public_keys, height=height)
+        assert ipchain.verify(format_certificate(ours.certificate), format_keys_file(keys)).reason == reason
+        assert verify_with_example(ours.certificate, keys) == reason
+
+
 def test_an_altered_certificate_is_not_genuine_under_a_consortium_file(networks):
     ours, _ = networks[False]
     altered = replace(ours.certificate, certificate=replace(ours.certificate.certificate, signature=bytes(64)))

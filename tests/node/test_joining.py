@@ -80,3 +80,22 @@ def test_a_grown_network_is_restored_from_one_backup(backed_up, tmp_path):
         growing.run("consortium keys EM --out current.keys.json")
         growing.run("verify PT-PT-900071.certificate.txt --keys current.keys.json")
         growing.run("node show PT kept")
+
+
+@pytest.mark.broad
+def test_a_newcomers_recording_replays_across_its_admission_and_its_register_is_exported(tmp_path):
+    with start_growing_network(tmp_path, "raft", ["EM"]) as growing:
+        card = growing.add("PT")
+        growing.restart_in_turn(["EM"])
+        growing.network.key_option += " --record recordings"
+        growing.start_candidate("PT")
+        growing.hold_vote("admit PT", ["EM"], f"--card {card}")
+        growing.run_until_success("node import PT marks.csv")
+        assert '"PT"' in growing.network.gateways["EM"].get("/openapi.json").text
+        growing.run("node export PT --out exported")
+        growing.network.processes["PT"].terminate()
+        growing.network.processes["PT"].wait()
+
+        (recording,) = (path for path in (tmp_path / "recordings").rglob("*") if path.is_file())
+        growing.run(f"replay {recording}")
+    assert any("KELVA" in path.read_text() for path in (tmp_path / "exported").rglob("*.*"))
