@@ -26,7 +26,7 @@ RANGES = {
     "ipchain.consensus.evidence": [(260, 264)],
     "ipchain.consensus.plugin_core": [(290, 290)],
     "ipchain.office.adversary": [(265, 269)],
-    "ipchain.governance": [(100, 109), (190, 190), (448, 452)],
+    "ipchain.governance": [(100, 109), (190, 190), (448, 453)],
     "ipchain.node": [(200, 229), (320, 329), (472, 499)],
     "ipchain.node.recording": [(230, 238)],
     "ipchain.node.wire": [(239, 246), (249, 249)],
