@@ -56,7 +56,7 @@ def limit_effects(
 
     doubtful_references = set()
     for view in views:
-        if _depends_on_recordal(view, references):
+        if _depends_on_recordal(view, references) or _follows_exclusive_licence(view, find_right):
             doubtful_references.add(view.reference)
             if view.effect.has_effect == "no":
                 doubtful_references.add(_get_rival(view))  # it prevails only for lack of that recordal
@@ -91,6 +91,15 @@ def _depends_on_recordal(view: EffectView, references: Collection[str]) -> bool:
         return _get_rival(view) in references
     lacks_recordal = bool(effect.validity or _get_rival(view)) and effect.reason not in FLAWS
     return effect.has_effect == "no" and lacks_recordal and view.reference in references
+
+
+def _follows_exclusive_licence(view: EffectView, find_right: RightLookup) -> bool:
+    """Return whether a licence in a state has effect only if an exclusive one at the EPO does not count there."""
+    right = find_right(view.right) if view.verb == "license" and view.effect.has_effect == "yes" else None
+    if right is None or not right.find_validated_part(view.office):
+        return False
+    licences = right.list_running_licences(view.contract_on)
+    return any(licence.exclusive and licence.office == EPO and EPO in licence.territory for licence in licences)
 
 
 def _get_rival(view: EffectView) -> str:

@@ -111,6 +111,13 @@ def test_the_dealings_in_the_application_reach_every_state(registers):
     assert result.ask("licensees", "pump", at_office="FR").value == "unknown"
 
 
+@pytest.mark.parametrize(("is_exclusive", "effect"), [(True, "unknown"), (False, "in-effect")])
+def test_an_exclusive_licence_of_the_application_may_exclude_a_later_one(is_exclusive, effect):
+    first = step("2027-03-01", "license", "EP", from_="Alder", to="Cedar", territory=["EP"], exclusive=is_exclusive)
+    second = step("2029-08-01", "license", "FR", "second", from_="Alder", to="Birch", territory=["FR"])
+    assert run(FILING, first, GRANT, VALIDATION, second).ask("legal_effect", "second").value == {"FR": effect}
+
+
 @both_modes
 def test_a_sale_that_one_state_records(registers):
     result = run(*VALIDATED, sale("2031-05-06", "GB"), registers=registers)
