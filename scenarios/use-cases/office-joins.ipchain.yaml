@@ -88,4 +88,5 @@ expect:
     workstream: use-cases
 
 ask:
-  metric: import_time
+  - metric: import_time
+  - portfolio: aurora                   # the file spells its name in two ways

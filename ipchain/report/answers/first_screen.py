@@ -45,6 +45,8 @@ def choose_main_grounds(question: Question, reply: QuestionReply) -> tuple[int, 
     - that the right is still an application.
     """
     grounds = reply.grounds
+    if question.kind == "portfolio":  # each explains one of its lists
+        return tuple(range(len(grounds)))
 
     def find_positions(condition: Callable[[Sentence], object]) -> list[int]:
         return [position for position, ground in enumerate(grounds) if condition(ground)]

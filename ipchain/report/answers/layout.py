@@ -7,7 +7,7 @@ from collections.abc import Container, Iterable
 
 from msgspec import Struct
 
-from ipchain.report.answers.model import Answer, Asked, list_reported_answers, split_sentences
+from ipchain.report.answers.model import Answer, Asked, PortfolioRow, list_reported_answers, split_sentences
 from ipchain.sentences.clauses import question_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
 
@@ -33,6 +33,10 @@ class QuestionLayout(Struct, frozen=True):
     """The answer split into items. If there are any, they are shown as a list in place of its first text."""
     grounds_label: str = "label-because"
     """The key of the label above the main grounds."""
+    portfolio: tuple[PortfolioRow, ...] = ()
+    """The rights of a portfolio."""
+    holdings_yaml: str = ""
+    """The key `holdings` that would unite the matches of a portfolio."""
 
     @property
     def running_text(self) -> Texts:
@@ -120,4 +124,6 @@ def lay_out_question(answered: Asked, caveat: Texts = (), minor_notes: Texts = (
         parts=answered.parts,
         # The grounds of a metric say what it counts, not what caused its value.
         grounds_label="label-basis" if answered.kind == "metric" else "label-because",
+        portfolio=answered.portfolio,
+        holdings_yaml=answered.holdings_yaml,
     )

@@ -132,6 +132,19 @@ class JurisdictionTable(Struct, frozen=True, kw_only=True):
         return self.has_one_title and not any(row.do_records_differ for row in self.rows)
 
 
+class PortfolioRow(Struct, frozen=True, kw_only=True):
+    """One owner of a live right, in the registers that say the same of it."""
+
+    group: Annotated[Literal["owned", "doubtful", "matched"], Meta(description="a doubtful right is owned too")]
+    right: str
+    words: Annotated[str, Meta(description="the words of a mark, or a title")]
+    offices: tuple[str, ...] = ()
+    classes: tuple[int, ...]
+    name: Annotated[str, Meta(description="of the owner in these registers")]
+    share: Annotated[str, Meta(description="of the owner, such as 1 or 1/2")]
+    country: Annotated[str, Meta(description="of the owner, as the imported file gives it; may be empty")]
+
+
 class QuestionReply(Struct, frozen=True):
     """A run's reply to one question.
 
@@ -148,6 +161,7 @@ class QuestionReply(Struct, frozen=True):
     - `samples`: the number of samples behind a percentile; otherwise 0.
     - `vote`: the ballots on the motion in question, and the rule that applied.
     - `table`: a legal answer by jurisdiction.
+    - `portfolio`, `holdings_yaml`: the rights of a portfolio, and the key `holdings` that would unite its matches.
     """
 
     question: Sentence
@@ -166,6 +180,8 @@ class QuestionReply(Struct, frozen=True):
     samples: int = 0
     vote: VoteCount | None = None
     table: JurisdictionTable | None = None
+    portfolio: tuple[PortfolioRow, ...] = ()
+    holdings_yaml: str = ""
 
 
 class Cause(Struct, frozen=True, kw_only=True):
@@ -309,6 +325,12 @@ class Asked(Struct, frozen=True, kw_only=True):
     """The ballots on the motion that the question names, and the rule that applied to it; otherwise `None`."""
     table: Annotated[JurisdictionTable | None, Meta(description="of an owner, a status or a legal effect")] = None
     """The answer on an owner, a status or a legal effect by jurisdiction, each with its ground and citation."""
+    portfolio: Annotated[tuple[PortfolioRow, ...], Meta(description="of a portfolio: its rights")] = ()
+    """The rights of a portfolio, each with its offices, classes and owner."""
+    holdings_yaml: Annotated[
+        str, Meta(description="of a portfolio: the scenario's key 'holdings' with the 'owners' that unite its matches")
+    ] = ""
+    """YAML for the scenario's key `holdings`, under which the owners that match by spelling are read as the party."""
 
     def __str__(self) -> str:
         return self.text()

@@ -10,7 +10,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.report.answers import on_rights, on_run, rewrites
+from ipchain.report.answers import on_rights, on_run, portfolio, rewrites
 from ipchain.report.answers.assumed import add_assumptions
 from ipchain.report.answers.deadlines import explain_dating_rule
 from ipchain.report.answers.first_screen import choose_main_grounds
@@ -47,6 +47,7 @@ _ANSWER_FUNCTIONS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], Qu
     "noticed": rewrites.answer_noticed,
     "holder_name": on_rights.answer_holder_name,
     "licensees": on_rights.answer_licensees,
+    "portfolio": portfolio.answer_portfolio,
 }
 
 
@@ -120,6 +121,8 @@ def localize_reply(question: Question, reply: QuestionReply, but_for: tuple[Caus
         samples=reply.samples,
         vote=reply.vote,
         table=reply.table,
+        portfolio=reply.portfolio,
+        holdings_yaml=reply.holdings_yaml,
     )
 
 

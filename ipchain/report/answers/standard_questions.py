@@ -52,6 +52,7 @@ def list_further_questions(run: RunFacts) -> Iterator[Question]:
     yield from (Question(kind, right=right) for kind in ("settles", "holder_name") for right in list_named_rights(run))
     licensed_rights = {step.right for step in steps if step.verb == "license"} | set(run.names.imported_rights)
     yield from (Question("licensees", right=right) for right in list_named_rights(run) if right in licensed_rights)
+    yield from (Question("portfolio", party=party.id) for party in run.scenario.parties)
 
     deals = dict.fromkeys(step.deal for step in steps if step.deal)
     yield from (Question("outcome", deal=deal) for deal in deals)

@@ -23,7 +23,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 _change_clause: Final = Section("what-changed")
 _KINDS_BY_IMPORTANCE: Final[tuple[QuestionKind, ...]] = (
-    *("always", *QUESTION_KINDS_ON_RIGHTS, "holder_name", "licensees", "settles", "owed", "legal_effect"),
+    *("always", *QUESTION_KINDS_ON_RIGHTS, "holder_name", "licensees", "portfolio", "settles", "owed", "legal_effect"),
     *("confidential", "decision", "power", "outcome", "noticed"),
 )
 
@@ -138,7 +138,7 @@ def _list_questions(run: RunFacts) -> Iterator[Question]:
     """Yield the standard questions, then those of the scenario file that ask something else."""
     yield from list_standard_questions(run)
     for question in list_questions(run.scenario):
-        is_special_kind = question.kind in {"licensees", "settles", "confidential", "power", "noticed"}
+        is_special_kind = question.kind in {"licensees", "portfolio", "settles", "confidential", "power", "noticed"}
         if is_special_kind or question.deal or question.as_of or _names_an_office(question):
             yield replace(question, but_for=())
 

@@ -6,7 +6,7 @@ Only `align_table` imports the layout library rich, so plain lines can be printe
 from collections.abc import Iterator
 
 from ipchain.errors import InvariantViolation
-from ipchain.report.document.blocks import Content, HangingLine, Paragraph, StyledText, Table
+from ipchain.report.document.blocks import AuthorText, Content, HangingLine, Paragraph, StyledText, Table
 from ipchain.sentences.visible_text import escape_controls
 
 Piece = tuple[str, str]
@@ -36,6 +36,8 @@ def list_pieces(node: Content, tone: str) -> Iterator[Piece]:
     match node:
         case str():
             yield escape_controls(node), tone
+        case AuthorText(text):
+            yield escape_controls(text), tone
         case tuple():
             for child in node:
                 yield from list_pieces(child, tone)

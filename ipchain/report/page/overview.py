@@ -30,6 +30,7 @@ from ipchain.report.page.failure_summary import find_first_failed_check, format_
 from ipchain.report.page.frame import PageHeader, render_template
 from ipchain.report.page.verdict import build_verdict_bar, choose_banner, find_ledger_state, translate_territorial_note
 from ipchain.report.page.writer import SectionLocalizer
+from ipchain.report.portfolio_table import build_portfolio_table
 from ipchain.report.scenario_warnings import ScenarioWarning
 from ipchain.report.summary import Summary
 from ipchain.sentences.localized import LocalizedText
@@ -270,6 +271,11 @@ def render_grounds(run: RunOverview, say: SectionLocalizer) -> Markup:
         layout=layout,
         questions=[
             (question, _list_cited_rows(run, index, question)) for index, question in enumerate(layout.questions)
+        ],
+        portfolios=[
+            (question, build_portfolio_table(question.portfolio, say.language))
+            for question in layout.questions
+            if question.portfolio
         ],
         law_notes=run.law_notes,
         sheet=run.sheet,

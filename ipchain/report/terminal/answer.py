@@ -16,12 +16,22 @@ from ipchain.report.answers.model import (
     Answer,
     Asked,
     LawQuestion,
+    PortfolioRow,
     StepLine,
     has_asked_question,
     list_reported_answers,
 )
-from ipchain.report.document.blocks import Block, Content, HangingLine, Paragraph, StyledText
+from ipchain.report.document.blocks import (
+    Block,
+    Content,
+    HangingLine,
+    Paragraph,
+    StyledText,
+    TerminalColumn,
+    TerminalTable,
+)
 from ipchain.report.document.terminal import BLANK, count_columns, pad_left, pad_right
+from ipchain.report.portfolio_table import build_portfolio_table
 from ipchain.report.terminal.jurisdictions import format_jurisdiction_table
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.report.terminal.reruns import format_reruns
@@ -36,6 +46,7 @@ from ipchain.sentences.visible_text import escape_controls
 
 _MAX_ID_WIDTH: Final = 36
 _LABEL_WIDTH: Final = 8
+_MAX_RIGHTS_PER_GROUP: Final = 20
 
 
 def format_answer_section(run: PrintableRun, *, verbose: int) -> list[Block]:
@@ -92,13 +103,15 @@ def _format_answered_question(question: Asked, language: Language, *, verbose: i
         yield _format_question(question, language)
         if question.table:
             values = list(format_jurisdiction_table(question.table, language))
+        elif question.portfolio:
+            values = [_format_portfolio(question.portfolio, language, verbose=verbose)]
         else:
             values = format_value_answer(question, language, with_grounds=not verbose)
     yield from values
     if verbose or not values:
         yield from _format_sentence(question, language)
 
-    if verbose or not values or question.table:
+    if verbose or not values or question.table or question.portfolio:
         if values and not verbose:
             label = answer_clause("label-note").text(language)
         else:
@@ -106,6 +119,14 @@ def _format_answered_question(question: Asked, language: Language, *, verbose: i
         for index, ground in enumerate(_select_grounds(question, verbose=verbose)):
             yield _format_labelled_text("" if index else label, ground.in_language(language))
     yield from _format_law_questions(question, language)
+    if question.holdings_yaml:
+        yield _format_labelled_text("", Section("portfolio")("unite").text(language))
+        yield from map(Paragraph, question.holdings_yaml.removesuffix("\n").split("\n"))
+
+
+def _format_portfolio(rows: Sequence[PortfolioRow], language: Language, *, verbose: int) -> Block:
+    table = build_portfolio_table(rows, language, len(rows) if verbose else _MAX_RIGHTS_PER_GROUP)
+    return TerminalTable([TerminalColumn(heading.upper()) for heading in table.headings], table.rows, key_columns=2)
 
 
 def _format_question(question: Asked, language: Language) -> Block:

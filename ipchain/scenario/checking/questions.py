@@ -18,6 +18,7 @@ from ipchain.scenario.changes import InvalidChange, ScenarioReloader, parse_chan
 from ipchain.scenario.checking.metric_parts import check_fault_and_message_kind
 from ipchain.scenario.checking.references import check_name_exists, may_be_division, report_absent_office
 from ipchain.scenario.completing.guarantees import list_built_in_guarantees
+from ipchain.scenario.completing.imported_names import build_party_resolver
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.modes.table import find_problems
 from ipchain.scenario.modes.uses import find_metric_use
@@ -50,6 +51,8 @@ def parse_questions(
     questions = []
     for block in blocks:
         question = parse_question(block)
+        if question.party:
+            question = replace(question, party=_resolve_owner(question.party, scenarios[0]))
         problem_lists = [_list_problems(block, question, scenario) for scenario in scenarios]
         fitting_scenarios = [
             scenario for scenario, problems in zip(scenarios, problem_lists, strict=True) if not problems
@@ -67,6 +70,13 @@ def parse_questions(
                 changes.append(redact_override(leaf.text))
         questions.append(replace(question, but_for=tuple(dict.fromkeys(changes))))
     return tuple(questions)
+
+
+def _resolve_owner(text: str, scenario: Scenario) -> str:
+    """Return the id of the party with this id or name, or else the text."""
+    if any(party.id == text for party in scenario.parties):
+        return text
+    return build_party_resolver(scenario.parties)(text)
 
 
 def _check_change(
@@ -98,6 +108,8 @@ def _list_problems(block: ParsedMapping, question: Question, scenario: Scenario)
         check_name_exists(
             leaf, "E402", "party", [party.id for party in scenario.parties], report, "add it under 'parties'"
         )
+    if question.party:
+        _check_owner(question.party, slots["party"], scenario, report)
     if question.kind != "metric" and (leaf := slots.get("of") or slots.get("step") or slots.get("proposal")):
         _check_step(leaf, question.kind, scenario, report)
     if leaf := slots.get("deal"):
@@ -121,6 +133,14 @@ def _is_about_member_state(question: Question, scenario: Scenario) -> bool:
     is_member_state = any(question.at_office in office.legal.member_states for office in scenario.offices)
     is_epc_state = question.at_office in EPC_STATES and any(office.code == EPO for office in scenario.offices)
     return (is_member_state or is_epc_state) and question.kind in KINDS_FOR_MEMBER_STATES
+
+
+def _check_owner(party: str, leaf: ParsedScalar, scenario: Scenario, report: ProblemReport) -> None:
+    """Report a name that neither a party nor an imported owner has."""
+    imported_owners = (owner for holdings in scenario.holdings for right in holdings.rights for owner in right.owners)
+    owners = dict.fromkeys((*(declared.id for declared in scenario.parties), *imported_owners))
+    if party not in owners:
+        check_name_exists(leaf, "E402", "party", owners, report, "add it under 'parties'")
 
 
 def _check_right(leaf: ParsedScalar, scenario: Scenario, report: ProblemReport) -> None:

@@ -28,6 +28,7 @@ from ipchain.scenario.yaml.writing import YamlData, YamlLine, format_inline_yaml
 QuestionKind = Literal[
     "owner", "status", "ranks_from", "settles", "legal_effect", "owed",
     "outcome", "confidential", "decision", "power", "always", "metric", "noticed", "holder_name", "licensees",
+    "portfolio",
 ]  # fmt: skip
 
 
@@ -54,6 +55,7 @@ class Question(Struct, frozen=True):
     except_hit_by: str = ""
     verb: str = ""
     """The slot `of` of a question on a metric. In every other kind that slot names a step."""
+    party: str = ""
 
 
 _RIGHT: Final = Key("right", Scalar("right"), "the right concerned", is_required=True)
@@ -124,6 +126,10 @@ _KINDS: Final[Mapping[QuestionKind, tuple[str, tuple[Key, ...]]]] = {
     ),
     "holder_name": ("under which name the holder of a right stands at each office", (_RIGHT, _AT_OFFICE, _AS_OF)),
     "licensees": ("who holds a current, recorded licence of a right", (_RIGHT, _AT_OFFICE, _AS_OF)),
+    "portfolio": (
+        "which live rights a party owns, and which may be its own under another spelling or identifier",
+        (Key("party", Scalar("party"), "the party concerned", is_required=True), _AT_OFFICE, _AS_OF),
+    ),
 }
 """The meaning and the slots of each kind of question."""
 
@@ -132,9 +138,10 @@ QUESTION_SLOTS: Final[Mapping[QuestionKind, tuple[str, ...]]] = {
 }
 """The names of the slots of each kind. A single value, as in `{owner: RIGHT}`, fills the first."""
 
-LEGAL_QUESTION_KINDS: Final = frozenset(
-    {"owner", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome", "holder_name", "licensees"}
-)
+LEGAL_QUESTION_KINDS: Final = frozenset({
+    "owner", "status", "ranks_from", "settles", "legal_effect", "owed", "outcome", "holder_name", "licensees",
+    "portfolio",
+})  # fmt: skip
 """The kinds of question whose answer follows from the law in the office files."""
 
 KINDS_FOR_MEMBER_STATES: Final = frozenset({"owner", "status", "ranks_from", "legal_effect", "licensees"})

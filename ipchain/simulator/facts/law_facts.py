@@ -119,11 +119,10 @@ class LawFacts:
 
     @cached_property
     def registers(self) -> RunRegisters:
-        """Every right in every register at the end of the run. Each office's register comes from its own ledger."""
+        """Every right in every register on the day of `state`. Each office's register comes from its own ledger."""
         if not self._ledgers:
-            return replay_run_registers(
-                self._scenario, self._history.select_longest_copy(), self._events.calendar.date_at(self._events.end_us)
-            )
+            day = self._day or self._events.calendar.date_at(self._events.end_us)
+            return replay_run_registers(self._scenario, self._history.select_longest_copy(), day)
         return merge_registers([ledger.registers for ledger in self._ledgers.values()])
 
     @cached_property

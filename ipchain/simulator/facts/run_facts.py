@@ -17,6 +17,7 @@ from ipchain.analysis.metrics.legal_calendar import LegalCalendar
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import (
     CalendarJumped,
+    HolderNamed,
     SkipRefused,
     Trace,
 )
@@ -30,6 +31,7 @@ from ipchain.simulator.facts.fault_facts import FaultFacts
 from ipchain.simulator.facts.history_facts import HistoryFacts
 from ipchain.simulator.facts.law_facts import LawFacts
 from ipchain.simulator.facts.motion_facts import MotionFacts
+from ipchain.simulator.facts.portfolios import Portfolios
 from ipchain.simulator.facts.request_facts import RequestFacts
 from ipchain.simulator.facts.trusted_events import TrustedEvents
 from ipchain.simulator.runner import Result
@@ -116,6 +118,13 @@ class RunFacts:
     def names(self) -> RunNames:
         """The display names of offices, parties, rights and steps."""
         return RunNames(self.scenario)
+
+    @cached_property
+    def portfolios(self) -> Portfolios:
+        """The live rights by owner, and the owners that may be the same."""
+        registry = self.ledgers.get(self.scenario.registry)
+        enrolments = registry.events.select(HolderNamed) if registry else ()
+        return Portfolios(self.scenario.whole, self.law.registers, (event for _, event in enrolments))
 
     def as_of(self, day: date | None) -> "RunFacts":
         """Return the facts as they stood on this legal day, or at the end of the run if `day` is None.

@@ -40,7 +40,7 @@ FOLDER = Path(__file__).with_name("stories")
 LAWS = ("2026-12", "2027-01")
 FOUND_BY = {
     1: ("settles", "holder_name", "outcome", "always", "noticed", "as-of-ignored", "day-misprinted"),
-    2: ("no-for-yes-in-chinese", "licensees"),
+    2: ("no-for-yes-in-chinese", "licensees", "portfolio"),
     3: ("confidential",),
     4: ("status", "legal_effect"),
     5: ("ranks_from",),

@@ -162,6 +162,18 @@ def licensees(model, question, value):
     return {name: sorted(parties) for name, parties in value.items()} == reported
 
 
+def portfolio(model, question, value):
+    """Of the rights that the offices report, the party owns the live ones with its name. No story imports any."""
+    need(not model.result.parts, "several ledgers")
+    need(model.result.scenario.has_one_title, "the offices report one title")
+    owned = {
+        name
+        for name, register in model.shown.items()
+        if question.party in shares(register.owners) and any(state in LIVE for _, state in register.statuses)
+    }
+    return set(value["owned"]) & model.shown.keys() == owned and not value["matched"] + value["doubtful"]
+
+
 def holder_name(model, question, value):
     """Each owner has the new name that the offices report, or else the name that the story gives it."""
     need(not model.result.parts, "several ledgers")
@@ -601,6 +613,7 @@ def noticed(model, question, value):
 
 
 ON_RIGHTS = {
-    one.__name__: one for one in (owner, holder_name, licensees, status, ranks_from, settles, legal_effect, owed)
+    one.__name__: one
+    for one in (owner, holder_name, licensees, portfolio, status, ranks_from, settles, legal_effect, owed)
 }
 JUDGES = ON_RIGHTS | {one.__name__: one for one in (outcome, confidential, decision, power, always, metric, noticed)}

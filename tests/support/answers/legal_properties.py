@@ -25,6 +25,7 @@ from ipchain.sentences import clauses, sentence
 from ipchain.sentences.clauses import question_clause, with_as_of_date
 from ipchain.simulator.facts.history_facts import HistoryFacts
 from ipchain.simulator.facts.law_facts import LawFacts
+from ipchain.simulator.facts.portfolios import Portfolios
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.facts.run_law import LegalState
 from tests.support.answers.answer_model import ON_RIGHTS, CannotTell, is_right
@@ -87,7 +88,8 @@ def falsehoods_in(result, seen, story=None):
         if one.kind == "settles"
         for kind in ("holder_name", "licensees")
     ]
-    for question in dict.fromkeys((*list_questions(result.scenario), *questions, *on_names)):
+    on_parties = [build_question({"portfolio": party.id}, result.scenario) for party in result.scenario.parties[:3]]
+    for question in dict.fromkeys((*list_questions(result.scenario), *questions, *on_names, *on_parties)):
         if question.as_of is None:
             yield from wrong_in(model, question, reply_to(run, question), seen)
     if story:
@@ -300,6 +302,7 @@ WRONG_ANSWERS = {
     "status": lambda: patch.object(on_rights, "find_status", _with_longer_grace),
     "holder_name": lambda: patch.object(on_rights.holder_names, "list_names", lambda *_: {"ann": "Nobody"}),
     "licensees": lambda: patch.object(on_rights.licensees, "list_current_licences", lambda *_: []),
+    "portfolio": lambda: patch.object(Portfolios, "list_entries", lambda *_: []),
     "ranks_from": lambda: patch.object(on_rights, "_find_rivals", lambda *_: ()),
     "settles": lambda: patch.object(on_rights.rights, "has_ended", lambda _: False),
     "legal_effect": lambda: patch.object(

@@ -285,6 +285,7 @@ ask:
   - status: {{right: nova}}
   - owner: {{right: nova}}
   - licensees: {{right: nova}}
+  - portfolio: {{party: ann}}
   - legal_effect: {{of: sale}}
   - owed: {{by: ann}}
   - outcome: {{deal: swap}}

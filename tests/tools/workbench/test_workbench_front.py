@@ -31,6 +31,7 @@ WHATEVER_THE_LAW = {
     "noticed",
     "holder-name",
     "licensees",
+    "portfolio",
 }
 
 

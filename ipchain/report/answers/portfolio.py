@@ -1,0 +1,149 @@
+"""Answers which live rights a party owns, which may be its own under another name, and which are doubtful."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from fractions import Fraction
+from typing import Final, get_args
+
+import msgspec
+
+from ipchain.analysis.checkers.entries import EFFECTIVE_OUTCOMES
+from ipchain.report.answers.model import PortfolioRow, QuestionReply
+from ipchain.rights.register_files.records import PLAIN, TAKE
+from ipchain.scenario.completing.imported_names import build_party_resolver
+from ipchain.scenario.sections.holdings import Holdings, write_holdings_lines
+from ipchain.scenario.sections.questions import Question
+from ipchain.sentences.clauses import format_date, join_clauses, join_with_and, make_literal_clause, question_clause
+from ipchain.sentences.sentence import Count, Section, Sentence
+from ipchain.simulator.facts.portfolios import ImportedOwner, PortfolioEntry, PortfolioGroup
+from ipchain.simulator.facts.run_facts import RunFacts
+
+_say: Final = Section("portfolio")
+
+
+def answer_portfolio(run: RunFacts, question: Question) -> QuestionReply:
+    """Answer what a party owns of record. The value lists the rights that are `owned`, `matched` and `doubtful`."""
+    entries = run.portfolios.list_entries(question.party, question.at_office)
+    office_order = {office: position for position, office in enumerate(run.all_profiles)}
+    entries.sort(key=lambda entry: (office_order.get(entry.extract.origin, 0), entry.extract.right, entry.owner))
+
+    def list_rights(*groups: PortfolioGroup) -> list[str]:
+        return list(dict.fromkeys(entry.extract.right for entry in entries if entry.group in groups))
+
+    value = {
+        "owned": list_rights("owned", "doubtful"),
+        "matched": list_rights("matched"),
+        "doubtful": list_rights("doubtful"),
+    }
+    clauses = [] if value["owned"] else [question_clause("portfolio-empty")]
+    for group, rights in value.items():
+        if rights:
+            names = join_with_and(map(make_literal_clause, rights))
+            clauses.append(question_clause(f"portfolio-{group}", count=Count(len(rights)), rights=names))
+    caveats = list(_list_caveats(run))
+
+    where = question_clause("at", office=run.names.office(question.at_office)) if question.at_office else ""
+    party = run.names.party(question.party)
+    return QuestionReply(
+        question=question_clause("portfolio", party=party, where=where, day=format_date(run.end_date)),
+        value=value,
+        answer=join_clauses((*clauses, *caveats)),
+        grounds=(*_explain_groups(run, question.party, entries), *caveats),
+        step_ids=_list_step_ids(run, question.party, entries),
+        portfolio=_build_rows(run, entries),
+        holdings_yaml="" if run.scenario.registry else _format_holdings_yaml(run, question.party, entries),
+    )
+
+
+def _explain_groups(run: RunFacts, party: str, entries: Sequence[PortfolioEntry]) -> Iterator[Sentence]:
+    groups = {entry.group for entry in entries}
+    name = run.names.party(party)
+    home = run.portfolios.homes.get(party)
+    yield _say("of-record")
+    if "doubtful" in groups:
+        yield _say("other-country", party=name, home=home)
+    if home is None and len({entry.source.country for entry in entries if entry.source} - {""}) > 1:
+        yield _say("no-home", party=name)
+
+    if not run.scenario.registry:
+        if "matched" in groups:
+            yield _say("by-spelling")
+        return
+    enrolments = run.portfolios.list_enrolments(party)
+    if other_parties := dict.fromkeys(event.party for event in enrolments if event.party != party):
+        yield _say("by-identifier", party=name, others=join_with_and(map(run.names.party, other_parties)))
+    else:
+        yield _say("identifier-not-shared" if enrolments else "no-identifier", party=name)
+
+
+def _list_caveats(run: RunFacts) -> Iterator[Sentence]:
+    if any(ledger.history.fork for ledger in run.ledgers.values() or (run,)):
+        yield question_clause("from-one-copy")
+    if unknown_rights := run.law.registers.unknown_rights:
+        yield _say("left-out", rights=join_with_and(map(make_literal_clause, unknown_rights)))
+
+
+def _list_step_ids(run: RunFacts, party: str, entries: Sequence[PortfolioEntry]) -> tuple[str, ...]:
+    """List the filings and assignments of these rights, and the steps that gave the records their identifiers."""
+    rights = {entry.extract.right.partition("/")[0] for entry in entries}
+    references = {event.reference for event in run.portfolios.list_enrolments(party)}
+    step_ids = []
+    for step in run.steps.values():
+        gives_title = step.verb in {"register", "assign"} and step.right.partition("/")[0] in rights
+        if step.id in references or (gives_title and run.requests.get_step_outcome(step.id) in EFFECTIVE_OUTCOMES):
+            step_ids.append(step.id)
+    return tuple(step_ids)
+
+
+def _build_rows(run: RunFacts, entries: Sequence[PortfolioEntry]) -> tuple[PortfolioRow, ...]:
+    """Build one row for all the registers that say the same of a right and its owner."""
+    offices_by_row: dict[PortfolioRow, list[str]] = {}
+    for group, owner, extract, source in sorted(entries, key=lambda entry: get_args(PortfolioGroup).index(entry.group)):
+        row = PortfolioRow(
+            group=group,
+            right=extract.right,
+            words=extract.words,
+            classes=extract.classes,
+            name=dict(extract.new_names).get(owner) or (source.name if source else str(run.names.party(owner))),
+            share=next(str(Fraction(part, whole)) for party, part, whole in extract.owners if party == owner),
+            country=source.country if source else "",
+        )
+        offices_by_row.setdefault(row, []).append(extract.office)
+    return tuple(msgspec.structs.replace(row, offices=tuple(offices)) for row, offices in offices_by_row.items())
+
+
+def _format_holdings_yaml(run: RunFacts, party: str, entries: Sequence[PortfolioEntry]) -> str:
+    """Write the scenario's whole key `holdings`, with the matched owners read as the party. Empty if none can be."""
+    matches = [entry.source for entry in entries if entry.group == "matched" and entry.source]
+    scenario = run.scenario.whole
+    name = run.law.registers.party_names.get(party, party)
+    if build_party_resolver(scenario.parties)(name) != party:  # another party has the same name
+        return ""
+    holdings = tuple(_unite_owners(holdings, matches, name) for holdings in scenario.holdings)
+    if holdings == scenario.holdings:
+        return ""
+    return "".join(f"{line.text}\n" for line in write_holdings_lines(holdings))
+
+
+def _unite_owners(holdings: Holdings, matches: Sequence[ImportedOwner], name: str) -> Holdings:
+    """Make an office's import read the matched owners as `name`."""
+    own_matches = [match for match in matches if match.office == holdings.office]
+    if not own_matches or holdings.mapping == PLAIN or holdings.old_reading:  # these readers ignore `owners`
+        return holdings
+    spellings = {match.name for match in own_matches}
+
+    # The key is a record's whole list of owners, which the importer looks up after it has removed addresses.
+    owners = dict(holdings.owners)
+    for match in own_matches:
+        owners.setdefault("; ".join(match.record.owners), match.record.owners)
+    for text, names in owners.items():
+        owners[text] = tuple(dict.fromkeys(name if owner in spellings else owner for owner in names))
+
+    # Once `owners` is written, the unclear owners that were imported with a note would be refused.
+    has_unclear_owners = any("imported with unclear owners" in note for note in holdings.notes)
+    return replace(
+        holdings,
+        owners=tuple(owners.items()),
+        owner=name if holdings.owner in spellings else holdings.owner,
+        unclear_owners=TAKE if has_unclear_owners else holdings.unclear_owners,
+    )

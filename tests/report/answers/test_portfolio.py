@@ -1,0 +1,267 @@
+"""The question `portfolio`: what a party owns, what may be its own, and what is doubtful."""
+
+import csv
+import json
+import sys
+from collections import defaultdict
+from functools import partial
+from unittest.mock import patch
+
+import pytest
+
+import ipchain
+from ipchain.api.export import table
+from ipchain.api.result import reading_of
+from ipchain.cli.app import main
+from ipchain.report.answers.replies import reply_to
+from ipchain.rights.lifecycle import PHASE, Phase, State
+from ipchain.scenario.sections.questions import Question
+from ipchain.simulator.facts.run_facts import RunFacts
+from tests.scenario.test_questions import SHIPPED
+
+pytestmark = pytest.mark.slow
+
+MUELLER = "Müller Foods GmbH"
+HEADER = "Application number,Mark,Status,Filing date,Registration date,Expiry date,Owner,Country,Nice classes"
+THREE_SPELLINGS = {
+    "MT": [(101, MUELLER, "DE"), (102, MUELLER, "DE")],
+    "EE": [(201, "MUELLER FOODS GMBH", "DE"), (202, "Drumil Tools", "EE")],
+    "LT": [(301, "Mueller Foods, GmbH", "DE"), (302, MUELLER, "AT")],
+}
+EXPECTED = {"owned": ["MT-101", "MT-102", "LT-302"], "matched": ["EE-201", "LT-301"], "doubtful": ["LT-302"]}
+
+
+@pytest.fixture
+def write(tmp_path, monkeypatch):
+    """Write a scenario with these records, each as number, owner and country."""
+    monkeypatch.chdir(tmp_path)
+
+    def write_scenario(records, more="", *, name=MUELLER, home="DE", holdings=""):
+        for office, rows in records.items():
+            with (tmp_path / f"{office}.csv").open("w", encoding="utf-8", newline="") as file:
+                writer = csv.writer(file)
+                writer.writerow(HEADER.split(","))
+                for number, owner, country in rows:
+                    dates = ("2019-02-07", "2019-08-19", "2029-02-07")
+                    writer.writerow((number, f"KELVA {number}", "Registered", *dates, owner, country, "29;30"))
+        mueller = json.dumps({"name": name, "home": home} if home else {"name": name}, ensure_ascii=False)
+        holdings = holdings or f"holdings: {json.dumps({office: f'{office}.csv' for office in records})}"
+        path = tmp_path / "story.ipchain.yaml"
+        text = "ipchain: 1\ntitle: What does it own?\ncalendar: 2026-03-02\noffices: [MT, EE, LT]\n"
+        text += f"parties: {{mueller: {mueller}, bob: {{}}}}\nask: {{portfolio: mueller}}\n{more}\n{holdings}\n"
+        path.write_text(text, "utf-8")
+        return path
+
+    return write_scenario
+
+
+def ask(path):
+    return ipchain.run(ipchain.load(path)).answer.questions[0]
+
+
+def test_three_spellings_on_the_terminal_the_page_and_in_a_stored_run(write, capsys):
+    path = write(THREE_SPELLINGS)
+    assert main(["run", str(path)]) == 0
+    rows = [line.split()[:2] for line in capsys.readouterr().out.splitlines() if "KELVA" in line]
+    assert rows == [
+        ["owned", "MT-101"], ["owned", "MT-102"], ["doubtful", "LT-302"], ["matched", "EE-201"], ["matched", "LT-301"],
+    ]  # fmt: skip
+
+    folder = path.with_name("runs") / "story-1"
+    assert json.loads((folder / "summary.json").read_bytes())["answer"]["questions"][0]["value"] == EXPECTED
+    page = (folder / "report.html").read_text("utf-8").partition('class="portfolio"')[2].partition("</details>")[0]
+    assert all(text in page for text in ("KELVA 302", "Mueller Foods, GmbH", "owners: {"))
+
+    for file in path.parent.glob("*.csv"):
+        file.unlink()
+    for party in ("mueller", MUELLER):
+        assert main(["ask", "latest", "portfolio", party, "--json"]) == 0
+        assert json.loads(capsys.readouterr().out)["value"] == EXPECTED
+    assert main(["ask", "latest", "portfolio", "Drumil Tools", "--lang", "zh"]) == 0
+    assert "拥有  EE-202" in capsys.readouterr().out
+    assert main(["ask", "latest", "portfolio", "Drumil Tool"]) == 2
+    assert "Drumil Tools" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    ("name", "spelling", "source"),
+    [
+        (MUELLER, "Mueller Foods, GmbH", ""),
+        (MUELLER, "Муллер Foods GmbH", ""),
+        (MUELLER, "Drumil Tools; MUELLER FOODS", ""),
+        (MUELLER, "Mueller Foods GmbH\u200e", ""),
+        (MUELLER, "Mueller Foods GmbH, Hafenweg 12, 20457 Hamburg", "owner_address: yes"),
+        (MUELLER, "MF", "owners: {MF: [Mueller Foods]}"),
+        (MUELLER, "", "owner: Mueller Foods"),
+        ('O\'Neil & "Sons": #1 <b>[x]</b> {y}', "ONEIL 'SONS' #1: <B> {X} B Y", ""),
+    ],
+)
+def test_the_printed_holdings_load_and_unite_the_matches(write, capsys, name, spelling, source):
+    records = {"MT": [(101, name, "DE")], "EE": [(201, spelling, "DE"), (202, "Zimgra Print", "EE")]}
+    holdings = f"holdings: {{MT: MT.csv, EE: {{files: EE.csv, {source}}}}}"
+    assert main(["run", str(write(records, name=name, holdings=holdings))]) == 0
+    lines = capsys.readouterr().out.splitlines()
+    block = lines[lines.index("holdings:") :]
+    block = block[: next(index for index, line in enumerate(block) if line.startswith("  note"))]
+
+    result = ipchain.run(ipchain.load(write(records, name=name, holdings="\n".join(block))))
+    (answer,) = result.answer.questions
+    assert answer.value == {"owned": ["MT-101", "EE-201"], "matched": [], "doubtful": []}
+    assert not answer.holdings_yaml
+    assert ("Drumil" in spelling) == any(row.share == "1/2" for row in answer.portfolio)
+
+
+def test_pasting_refuses_no_record_that_was_imported_with_a_note(write):
+    records = {"EE": [(201, "MUELLER FOODS", "DE"), (202, "Alder; Ltd", "EE"), (203, "Zimgra Print", "EE")]}
+    scenario = ipchain.load(write(records))
+    assert any("unclear owners" in note for note in scenario.value.holdings[0].notes)
+    assert ask(write(records, holdings=ask(write(records)).holdings_yaml)).value["owned"] == ["EE-201"]
+
+
+@pytest.mark.parametrize(
+    ("home", "matched", "doubtful"),
+    [
+        ("DE", [2, 4, 7], [8, 9]),
+        ("EM", [2, 3, 4, 7], [9]),
+        ("CH", [4], [1, 8]),
+        ("", [2, 3, 4, 7], []),
+    ],
+)
+def test_countries_and_legal_forms(write, home, matched, doubtful):
+    rows = [
+        (1, MUELLER, "Germany"),
+        (2, "Mueller Foods", "DE"),
+        (3, "Mueller Foods", "AT"),
+        (4, "Foods Mueller", ""),
+        (5, "Müller Foods AG", "DE"),
+        (6, f"Zimgra Print; {MUELLER}", "US"),
+        (7, "Zimgra Print; Mueller Foods", "US"),
+        (8, MUELLER, "AT"),
+        (9, MUELLER, "CH"),
+    ]
+    expected = {"owned": [1, 6, 8, 9], "matched": matched, "doubtful": doubtful}
+    value = ask(write({"MT": rows}, home=home)).value
+    assert value == {group: [f"MT-{number}" for number in numbers] for group, numbers in expected.items()}
+
+
+def test_sales_ends_dates_and_reruns(write):
+    steps = """steps:
+      - {id: part, at: 2026-06-01, assign: {right: LT-302, at_office: LT, from: mueller, to: bob, part_of: [29]}}
+      - {id: sale, at: 2026-07-01, assign: {right: "101", at_office: MT, from: mueller, to: bob}}
+      - {at: 2026-08-03, surrender: {right: MT-102, at_office: MT}}
+    """
+    result = ipchain.run(ipchain.load(write(THREE_SPELLINGS, steps)))
+    portfolio = partial(result.ask, "portfolio")
+
+    assert portfolio("mueller").value == EXPECTED | {"owned": ["LT-302"]}
+    assert portfolio("bob").value == {"owned": ["101", "LT-302/2"], "matched": [], "doubtful": []}
+    assert [row.classes for row in portfolio("bob").portfolio] == [(29, 30), (29,)]
+    assert portfolio("bob", at_office="LT").value["owned"] == ["LT-302/2"]
+    assert portfolio("mueller", as_of="2026-06-30").value["owned"] == ["101", "MT-102", "LT-302"]
+    assert portfolio("mueller", as_of="2031-01-01").value == {"owned": [], "matched": [], "doubtful": []}
+    causes = {cause.change: cause for cause in portfolio("bob", why=True).but_for}
+    assert (causes["sale"].finding, causes["sale"].value["owned"]) == ("decides", ["LT-302/2"])
+    assert not list(find_disagreements(result))
+
+
+def test_separate_registers_each_have_their_own_owner():
+    nova = {"right": "nova", "at_office": "EM"}
+    steps = [
+        {"register": nova | {"kind": "trade-mark", "owner": "Ann", "nice_classes": [9]}},
+        {"extend": nova | {"to": ["JP"], "route": "direct"}},
+        {"assign": nova | {"from": "Ann", "to": "Bob"}},
+    ]
+    scenario = {"offices": ["EM", "GB", "JP"], "parties": ["Ann", "Bob"], "registers": "separate", "steps": steps}
+    result = ipchain.run(ipchain.load(scenario))
+    offices = {party: [row.offices for row in result.ask("portfolio", party).portfolio] for party in ("Ann", "Bob")}
+    assert offices == {"Ann": [("JP",)], "Bob": [("EM",)]}
+
+
+REGISTRY = """
+ipchain: 1
+title: What does a wrong match do?
+duration: 1 min
+offices: [EM, DE, JP, GB]
+parties: [Ann, Namesake, Branch, Other]
+ledgers:
+  marks: {offices: [EM, DE, JP], consensus: raft}
+  registry: {offices: [EM, DE, GB], consensus: raft, role: registry}
+links: [{id: link, between: [registry, marks]}]
+steps:
+  - {id: own, at: 5 s, enrol: {party: Ann, at_office: EM, name: Alder GmbH, country: DE}}
+  - {id: wrong, enrol: {party: Namesake, at_office: DE, name: ALDER, country: DE}}
+  - {id: missed, enrol: {party: Branch, at_office: GB, name: AG Nord, country: DE}}
+  - {merge: {enrolments: [own, missed], at_office: EM}}
+  - {id: merged, merge: {enrolments: [own, missed], at_office: DE}}
+  - {split: {enrolments: [wrong], at_office: EM}}
+  - {id: split, split: {enrolments: [wrong], at_office: DE}}
+  - {register: {right: a, kind: patent, at_office: JP, owner: Ann}}
+  - {register: {right: n, kind: patent, at_office: JP, owner: Namesake}}
+  - {register: {right: b, kind: patent, at_office: JP, owner: Branch}}
+ask: {portfolio: Ann, but_for: [merged, split]}
+"""
+
+
+def test_with_a_registry_matches_follow_its_identifiers():
+    result = ipchain.run(ipchain.load_text(REGISTRY, "registry"))
+    (answer,) = result.answer.questions
+
+    assert (answer.value, answer.holdings_yaml) == ({"owned": ["a"], "matched": ["b"], "doubtful": []}, "")
+    reruns = [(cause.finding, cause.value["matched"]) for cause in answer.but_for]
+    assert reruns == [("decides", []), ("decides", ["b", "n"])]
+    assert result.ask("portfolio", "Namesake").value["matched"] == []
+    assert "no identifier" in result.ask("portfolio", "Other").because[1].en
+
+
+def find_disagreements(result):
+    """Yield the parties whose portfolio differs from the exported `rights` table, or has a right twice."""
+    _, run = reading_of(result)
+    rights_by_name = defaultdict(set)
+    for row in table(result, "rights"):
+        if PHASE[State(row["state"])] is not Phase.ENDED:
+            for name in row["owners"].split("; "):
+                rights_by_name[name].add(row["right"])
+
+    names = {party.id: {party.name} for party in run.scenario.parties}
+    for holdings in run.scenario.holdings:
+        names = {owner: {owner} for right in holdings.rights[:50] for owner in right.owners} | names
+    for extract in run.law.registers.extracts:
+        for party, new_name in extract.new_names:
+            names[party].add(new_name)
+
+    for party, own_names in names.items():
+        value = reply_to(run, Question("portfolio", party=party)).value
+        exported = set().union(*(rights_by_name[name] for name in own_names))
+        if sorted(value["owned"]) != sorted(exported) or exported.intersection(value["matched"]):
+            yield party
+
+
+@pytest.mark.broad
+@pytest.mark.parametrize("file", SHIPPED, ids=lambda file: file.name)
+def test_owned_agrees_with_the_exported_rights(file):
+    scenario = ipchain.load(file, allow_large=True)
+    if scenario.value.parties or scenario.value.holdings:
+        assert not list(find_disagreements(ipchain.run(scenario)))
+
+
+def test_the_comparison_finds_a_portfolio_that_keeps_ended_rights():
+    result = ipchain.run("office-joins")
+    with patch("ipchain.simulator.facts.portfolios.Phase", ENDED=None):
+        assert "Drumil Tools" in find_disagreements(result)
+
+
+def test_ten_times_the_holders_cost_at_most_twelve_times_the_calls(write):
+    def count_calls(holder_count):
+        rows = [(number, f"Alder {number} GmbH", "DE") for number in range(holder_count)]
+        rows += [(100_000 + number, "MUELLER FOODS", "DE") for number in range(holder_count // 10)]
+        _, run = reading_of(ipchain.run(ipchain.load(write({"MT": rows}))))
+        calls = []
+        sys.setprofile(lambda *_: calls.append(None))
+        try:
+            reply = reply_to(RunFacts(run.result), Question("portfolio", party="mueller"))
+        finally:
+            sys.setprofile(None)
+        assert len(reply.value["matched"]) == holder_count // 10
+        return len(calls)
+
+    assert count_calls(500) <= 12 * count_calls(50)
