@@ -5,22 +5,25 @@ import json
 import sys
 from collections import defaultdict
 from functools import partial
+from pathlib import Path
 from unittest.mock import patch
 
 import pytest
 
 import ipchain
-from ipchain.api.export import table
 from ipchain.api.result import reading_of
 from ipchain.cli.app import main
 from ipchain.report.answers.replies import reply_to
+from ipchain.report.register_tables import build_rights_table
 from ipchain.rights.lifecycle import PHASE, Phase, State
+from ipchain.scenario.loader import load, load_all_cells
 from ipchain.scenario.sections.questions import Question
 from ipchain.simulator.facts.run_facts import RunFacts
-from tests.scenario.test_questions import SHIPPED
+from ipchain.simulator.runner import run as run_scenario
 
 pytestmark = pytest.mark.slow
 
+SHIPPED = sorted((Path(ipchain.__file__).parents[1] / "scenarios").rglob("*.ipchain.yaml"))
 MUELLER = "Müller Foods GmbH"
 HEADER = "Application number,Mark,Status,Filing date,Registration date,Expiry date,Owner,Country,Nice classes"
 THREE_SPELLINGS = {
@@ -112,7 +115,7 @@ def test_the_printed_holdings_load_and_unite_the_matches(write, capsys, name, sp
 
 
 def test_pasting_refuses_no_record_that_was_imported_with_a_note(write):
-    records = {"EE": [(201, "MUELLER FOODS", "DE"), (202, "Alder; Ltd", "EE"), (203, "Zimgra Print", "EE")]}
+    records = {"EE": [(201, "MUELLER FOODS", "DE"), (202, "Alder Ltd; Alder Limited", "EE")]}
     scenario = ipchain.load(write(records))
     assert any("unclear owners" in note for note in scenario.value.holdings[0].notes)
     assert ask(write(records, holdings=ask(write(records)).holdings_yaml)).value["owned"] == ["EE-201"]
@@ -161,7 +164,7 @@ def test_sales_ends_dates_and_reruns(write):
     assert portfolio("mueller", as_of="2031-01-01").value == {"owned": [], "matched": [], "doubtful": []}
     causes = {cause.change: cause for cause in portfolio("bob", why=True).but_for}
     assert (causes["sale"].finding, causes["sale"].value["owned"]) == ("decides", ["LT-302/2"])
-    assert not list(find_disagreements(result))
+    assert not list(find_disagreements(reading_of(result)[1]))
 
 
 def test_separate_registers_each_have_their_own_owner():
@@ -213,11 +216,12 @@ def test_with_a_registry_matches_follow_its_identifiers():
     assert "no identifier" in result.ask("portfolio", "Other").because[1].en
 
 
-def find_disagreements(result):
+def find_disagreements(run):
     """Yield the parties whose portfolio differs from the exported `rights` table, or has a right twice."""
-    _, run = reading_of(result)
     rights_by_name = defaultdict(set)
-    for row in table(result, "rights"):
+    table = build_rights_table(run.law.registers.extracts, run.law.registers.party_names)
+    for cells in table.rows:
+        row = {column.name: cell for column, cell in zip(table.columns, cells, strict=True)}
         if PHASE[State(row["state"])] is not Phase.ENDED:
             for name in row["owners"].split("; "):
                 rights_by_name[name].add(row["right"])
@@ -239,15 +243,16 @@ def find_disagreements(result):
 @pytest.mark.broad
 @pytest.mark.parametrize("file", SHIPPED, ids=lambda file: file.name)
 def test_owned_agrees_with_the_exported_rights(file):
-    scenario = ipchain.load(file, allow_large=True)
-    if scenario.value.parties or scenario.value.holdings:
-        assert not list(find_disagreements(ipchain.run(scenario)))
+    """Of a comparison, the baseline is run. A scenario without parties has nobody to ask about."""
+    scenario, *_ = load_all_cells(load(file, allow_large=True), allow_large=True)
+    if scenario.parties or scenario.holdings:
+        assert not list(find_disagreements(RunFacts(run_scenario(scenario, keep_messages=False))))
 
 
 def test_the_comparison_finds_a_portfolio_that_keeps_ended_rights():
     result = ipchain.run("office-joins")
     with patch("ipchain.simulator.facts.portfolios.Phase", ENDED=None):
-        assert "Drumil Tools" in find_disagreements(result)
+        assert "Drumil Tools" in find_disagreements(reading_of(result)[1])
 
 
 def test_ten_times_the_holders_cost_at_most_twelve_times_the_calls(write):
