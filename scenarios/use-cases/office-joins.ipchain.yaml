@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy office-joins
 ipchain: 1
-title: How long does a new member take to import its existing register?
+title: How long does a new member take to import its register, and what does one company own there?
 description: >
   Four offices share a ledger, and admit Malta's office. It imports its existing
   marks from a spreadsheet, while filings continue at the others. Then an old mark

@@ -38,7 +38,8 @@ The outcome of a step
 
 Owners and licensees
     `owners` (names and shares), `owners_in_law`, `unknown_owners`, `owned_parts` (after partial assignments),
-    `forked_owners` (in each copy after a fork), `holder_names` (changes of name), `licensees`
+    `forked_owners` (in each copy after a fork), `holder_names` (changes of name), `licensees`,
+    `portfolio` (all that a party owns)
 
 The effect of a dealing
     `effects`, `effect_sources` (citations), `later_assignees` (whom a licence binds), `notice_rule` (who knew of it),

@@ -121,7 +121,7 @@ def _format_answered_question(question: Asked, language: Language, *, verbose: i
     yield from _format_law_questions(question, language)
     if question.holdings_yaml:
         yield _format_labelled_text("", Section("portfolio")("unite").text(language))
-        yield from map(Paragraph, question.holdings_yaml.removesuffix("\n").split("\n"))
+        yield from map(Paragraph, question.holdings_yaml.split("\n"))  # ends with a blank line
 
 
 def _format_portfolio(rows: Sequence[PortfolioRow], language: Language, *, verbose: int) -> Block:

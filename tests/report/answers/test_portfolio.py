@@ -105,7 +105,7 @@ def test_the_printed_holdings_load_and_unite_the_matches(write, capsys, name, sp
     assert main(["run", str(write(records, name=name, holdings=holdings))]) == 0
     lines = capsys.readouterr().out.splitlines()
     block = lines[lines.index("holdings:") :]
-    block = block[: next(index for index, line in enumerate(block) if line.startswith("  note"))]
+    block = block[: block.index("")]
 
     result = ipchain.run(ipchain.load(write(records, name=name, holdings="\n".join(block))))
     (answer,) = result.answer.questions
