@@ -1,7 +1,7 @@
 ipchain: 1
 title: $title
 description: >-
-  Acacia assigns one class of its mark to Baobab.
+  Acacia assigns its mark to Baobab.
   Switch on the resale, or ask about Acacia instead.
 offices: [$office, $second, $third]
 parties:
@@ -11,13 +11,13 @@ parties:
 steps:
   - id: filing
     at: 2026-01-14 12:00
-    register: {right: mark, kind: trade-mark, at_office: $office, owner: acacia, words: $name, nice_classes: [9, 25]}
+    register: {right: mark, kind: trade-mark, at_office: $office, owner: acacia, words: $name, nice_classes: [9]}
   - id: sale
     at: 2027-01-14 12:00
-    assign: {right: mark, at_office: $office, from: acacia, to: baobab, part_of: [25]}
+    assign: {right: mark, at_office: $office, from: acacia, to: baobab}
   - id: resale
     at: 2028-01-14 12:00
-    assign: {right: mark, at_office: $office, from: baobab, to: acacia, part_of: [25]}
+    assign: {right: mark, at_office: $office, from: baobab, to: acacia}
 
 switched_off: [resale]
 ask:
