@@ -87,6 +87,10 @@ class ScenarioDriver:
         """Inform the offices of another ledger of this ledger's deposits, so that they can be shown the contents."""
         self._clients.deposit_couriers.add_ledger(other_world)
 
+    def await_imports_of(self, other: "ScenarioDriver") -> None:
+        """Hold back this ledger's calendar jumps until another ledger has its existing rights."""
+        self._clients.foreign_import_waits.append(other.defer_until_imported)
+
     def observe_foreign_milestone(self, now: Micros, step: str, milestone: str) -> None:
         """Start the steps and faults that wait for a step of another ledger."""
         if milestone in CROSS_LEDGER_STAGES or not self._clients.has_step(step):

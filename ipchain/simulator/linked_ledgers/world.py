@@ -194,6 +194,9 @@ class Ecosystem(ABC, Generic[World_co]):
         world.listen(motions.build_listeners(ledger))
         world.driver.set_motion_completer(motions.complete_motion)
 
+        for other_world in self.worlds.values():
+            if other_world is not world:
+                world.driver.await_imports_of(other_world.driver)
         for reached_ledger in list_ledgers_sharing_deposits(self.scenario.links, ledger):
             world.driver.show_deposits_to(self.worlds[reached_ledger])
         expectations = self.scenario.expect
