@@ -127,7 +127,7 @@ def _check_scalars(
     parties = parties_block.key_positions if parties_block else {}
     filed_rights = [leaf.text for leaf in scalars if leaf.kind == "new-right"]
     rights = dict.fromkeys([*filed_rights, *sorted(find_unfiled_rights(top))])
-    divided_rights = _find_divided_rights(top)
+    divided_rights = find_divided_rights(top)
     steps = {name: verb for name, verb in verbs_by_id.items() if verb != "fault"}
     are_all_verbs_known = all(step.type_key for step in top.blocks("steps"))
     text_references = (block.get_scalar("contents_of") for block in _walk_blocks(top.fields.values()))
@@ -174,7 +174,7 @@ def _find_member_states(top: ParsedMapping, regions: Regions) -> set[Position]:
     return positions
 
 
-def _find_divided_rights(top: ParsedMapping) -> list[str | None]:
+def find_divided_rights(top: ParsedMapping) -> list[str | None]:
     """List the right of each assignment or challenge that may divide it, being for only some goods or territories."""
     rights = []
     for step in top.blocks("steps"):

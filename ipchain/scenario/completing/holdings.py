@@ -30,6 +30,7 @@ from ipchain.rights.register_files.records import (
     UnreadableRegister,
 )
 from ipchain.rights.register_files.row_counts import is_tolerated_loss
+from ipchain.scenario.checking.references import find_divided_rights, may_be_division
 from ipchain.scenario.completing.imported_names import (
     build_party_resolver,
     convert_records,
@@ -90,7 +91,9 @@ def with_holdings(
     mentions = [*(leaf for leaf in scalars if leaf.kind == "right"), *_list_stated_names(section, sources)]
     references = [leaf for leaf in mentions if leaf.text not in filings]
     is_complete = section.is_whole() and len(sources) == len(section.fields) and all(registers.values())
-    spellings = _resolve_references(references, records, registers, list(filings), report) if is_complete else {}
+    spellings = {}
+    if is_complete:
+        spellings = _resolve_references(references, records, registers, list(filings), find_divided_rights(top), report)
     for name in filings.keys() & records.keys():
         _, record = records[RightId(name)]
         message = f"the right '{name}' is both filed by a step and imported from {record.file}"
@@ -363,8 +366,9 @@ def _read_once(request: _ReadRequest, stored_registers: bytes) -> ParsedRegister
         is_plain=request.is_plain,
         is_before_0_4=bool(request.reader_release),
     )
+    release = request.reader_release or VERSION
     return ParsedRegister(
-        request.reader_release or VERSION, source, result.notes, result.refused, result.imported, result.row_counts
+        release, source, result.notes, result.refused, result.imported, result.row_counts, result.is_plain
     )
 
 
@@ -408,6 +412,7 @@ def _resolve_references(
     records: _Records,
     registers: Mapping[OfficeId, ParsedRegister | None],
     filed_rights: Sequence[str],
+    divided_rights: Sequence[str | None],
     report: ProblemReport,
 ) -> dict[RightId, RightId]:
     """Map the full name of each referenced right to the scenario's spelling of it. Report what does not resolve."""
@@ -422,7 +427,8 @@ def _resolve_references(
     for leaf in references:
         matches = _find_matching_rights(leaf.text, records, rights_by_registration, registers)
         if not matches:
-            _report_unknown_right(leaf, records, registers, filed_rights, report)
+            if not may_be_division(leaf.text, divided_rights):
+                _report_unknown_right(leaf, records, registers, filed_rights, report)
             continue
 
         text = truncate(leaf.text)

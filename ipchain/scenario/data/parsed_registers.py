@@ -44,6 +44,8 @@ class ParsedRegister(Struct, frozen=True):
     refused: tuple[Refusal, ...]
     taken: tuple[ParsedRight, ...]
     row_counts: RowCounts | None = None
+    is_plain: bool = False
+    """Whether the files were read as plain tables, be it only for their header."""
 
 
 def identify_source(
