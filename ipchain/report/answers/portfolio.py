@@ -7,9 +7,8 @@ from typing import Final, get_args
 
 import msgspec
 
-from ipchain.analysis.checkers.entries import EFFECTIVE_OUTCOMES
 from ipchain.report.answers.model import PortfolioRow, QuestionReply
-from ipchain.rights.register_files.records import PLAIN, TAKE
+from ipchain.rights.register_files.records import TAKE
 from ipchain.scenario.completing.imported_names import build_party_resolver
 from ipchain.scenario.sections.holdings import Holdings, write_holdings_lines
 from ipchain.scenario.sections.questions import Question
@@ -49,7 +48,6 @@ def answer_portfolio(run: RunFacts, question: Question) -> QuestionReply:
         value=value,
         answer=join_clauses((*clauses, *caveats)),
         grounds=(*_explain_groups(run, question.party, entries), *caveats),
-        step_ids=_list_step_ids(run, question.party, entries),
         portfolio=_build_rows(run, entries),
         holdings_yaml="" if run.scenario.registry else _format_holdings_yaml(run, question.party, entries),
     )
@@ -69,11 +67,11 @@ def _explain_groups(run: RunFacts, party: str, entries: Sequence[PortfolioEntry]
         if "matched" in groups:
             yield _say("by-spelling")
         return
-    enrolments = run.portfolios.list_enrolments(party)
-    if other_parties := dict.fromkeys(event.party for event in enrolments if event.party != party):
+    parties = run.portfolios.list_parties_by_identifier(party)
+    if other_parties := [other for other in parties if other != party]:
         yield _say("by-identifier", party=name, others=join_with_and(map(run.names.party, other_parties)))
     else:
-        yield _say("identifier-not-shared" if enrolments else "no-identifier", party=name)
+        yield _say("identifier-not-shared" if parties else "no-identifier", party=name)
 
 
 def _list_caveats(run: RunFacts) -> Iterator[Sentence]:
@@ -81,18 +79,6 @@ def _list_caveats(run: RunFacts) -> Iterator[Sentence]:
         yield question_clause("from-one-copy")
     if unknown_rights := run.law.registers.unknown_rights:
         yield _say("left-out", rights=join_with_and(map(make_literal_clause, unknown_rights)))
-
-
-def _list_step_ids(run: RunFacts, party: str, entries: Sequence[PortfolioEntry]) -> tuple[str, ...]:
-    """List the filings and assignments of these rights, and the steps that gave the records their identifiers."""
-    rights = {entry.extract.right.partition("/")[0] for entry in entries}
-    references = {event.reference for event in run.portfolios.list_enrolments(party)}
-    step_ids = []
-    for step in run.steps.values():
-        gives_title = step.verb in {"register", "assign"} and step.right.partition("/")[0] in rights
-        if step.id in references or (gives_title and run.requests.get_step_outcome(step.id) in EFFECTIVE_OUTCOMES):
-            step_ids.append(step.id)
-    return tuple(step_ids)
 
 
 def _build_rows(run: RunFacts, entries: Sequence[PortfolioEntry]) -> tuple[PortfolioRow, ...]:
@@ -114,7 +100,7 @@ def _build_rows(run: RunFacts, entries: Sequence[PortfolioEntry]) -> tuple[Portf
 
 def _format_holdings_yaml(run: RunFacts, party: str, entries: Sequence[PortfolioEntry]) -> str:
     """Write the scenario's whole key `holdings`, with the matched owners read as the party. Empty if none can be."""
-    matches = [entry.source for entry in entries if entry.group == "matched" and entry.source]
+    matches = run.portfolios.list_renamable_owners(entries)
     scenario = run.scenario.whole
     name = run.law.registers.party_names.get(party, party)
     if build_party_resolver(scenario.parties)(name) != party:  # another party has the same name
@@ -128,7 +114,7 @@ def _format_holdings_yaml(run: RunFacts, party: str, entries: Sequence[Portfolio
 def _unite_owners(holdings: Holdings, matches: Sequence[ImportedOwner], name: str) -> Holdings:
     """Make an office's import read the matched owners as `name`."""
     own_matches = [match for match in matches if match.office == holdings.office]
-    if not own_matches or holdings.mapping == PLAIN or holdings.old_reading:  # these readers ignore `owners`
+    if not own_matches:
         return holdings
     spellings = {match.name for match in own_matches}
 

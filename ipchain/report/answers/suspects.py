@@ -79,7 +79,7 @@ def find_related_steps(run: RunFacts, question: Question) -> list[Step]:
     They are:
 
     - those that the question names or that belong to its deal, and the steps to which these refer;
-    - for a portfolio, those on its rights and on identifiers;
+    - for a portfolio, those on any right or identifier, since it may have lost a right or a match;
     - those on related rights (`_find_related_rights`);
     - those that refer to any of the above.
     """
@@ -88,21 +88,12 @@ def find_related_steps(run: RunFacts, question: Question) -> list[Step]:
     for step_id in step_ids & run.steps.keys():
         step_ids.update(list_referenced_steps(run.steps[step_id]))
 
-    if question.party:
-        step_ids.update(_list_steps_on_portfolio(run, question.party))
+    if question.kind == "portfolio":
+        step_ids |= {step.id for step in run.steps.values() if step.right or step.verb in HOLDER_VERBS}
 
     right_ids = _find_related_rights(run, question, step_ids)
     step_ids |= {step.id for step in run.steps.values() if step.right.partition("/")[0] in right_ids}
     return [step for step in run.steps.values() if not step_ids.isdisjoint((step.id, *list_referenced_steps(step)))]
-
-
-def _list_steps_on_portfolio(run: RunFacts, party: str) -> Iterator[str]:
-    """Yield the steps on identifiers, on the rights of the portfolio, and by which the party gains or loses a right."""
-    right_ids = {entry.extract.right.partition("/")[0] for entry in run.portfolios.list_entries(party)}
-    for step in run.steps.values():
-        owners = (getattr(step.act, role, None) for role in ("owner", "assignor", "assignee"))
-        if step.verb in HOLDER_VERBS or step.right.partition("/")[0] in right_ids or party in owners:
-            yield step.id
 
 
 def _find_related_rights(run: RunFacts, question: Question, step_ids: set[str]) -> set[str]:

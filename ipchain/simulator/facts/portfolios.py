@@ -5,7 +5,7 @@ A match is only a lead for a search by owner: neither a spelling nor an identifi
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
-from functools import cached_property
+from functools import cache, cached_property
 from typing import Literal, NamedTuple
 
 from ipchain.foundation.names import OfficeId
@@ -82,18 +82,38 @@ class Portfolios:
             owned.append(entry._replace(group="doubtful") if is_doubtful else entry)
 
         if self._scenario.registry:
-            namesakes = dict.fromkeys(event.party for event in self.list_enrolments(party))
-            matches = [entry for namesake in namesakes for entry in self._list_owned(namesake, at_office)]
+            others = self.list_parties_by_identifier(party)
+            matches = [entry for other in others for entry in self._list_owned(other, at_office)]
         else:
             matches = list(self._match_spellings(party, home_countries or self._list_countries(party), at_office))
         owned_rights = {entry.extract.right for entry in owned}
         matched = [entry._replace(group="matched") for entry in matches if entry.extract.right not in owned_rights]
         return [*owned, *matched]
 
-    def list_enrolments(self, party: str) -> list[HolderNamed]:
-        """List the registry's records that have an identifier of this party, its own included."""
+    def list_parties_by_identifier(self, party: str) -> list[str]:
+        """List the parties that have an identifier of this party in the registry, itself included."""
         identifiers = {event.holder for event in self._enrolments.values() if event.party == party}
-        return [event for event in self._enrolments.values() if event.holder in identifiers]
+        return list(dict.fromkeys(event.party for event in self._enrolments.values() if event.holder in identifiers))
+
+    def list_renamable_owners(self, entries: Iterable[PortfolioEntry]) -> list[ImportedOwner]:
+        """List the matched owners that the key `owners` can rename, without taking a right from anybody else.
+
+        Steps may name a party of the scenario, and one name with two countries in an office's files has a namesake.
+        """
+        offices = {
+            register.source.office
+            for register in self._scenario.parsed_registers
+            if not (register.is_plain or register.source.is_plain or register.source.hints.old_reading)
+        }  # the other readers ignore `owners`
+        list_countries = cache(self._list_countries)
+
+        owners = []
+        for group, owner, _, source in entries:
+            if group != "matched" or source is None or owner in self._party_names:
+                continue
+            if source.office in offices and len(list_countries(owner, source.office)) < 2:
+                owners.append(source)
+        return owners
 
     def _list_owned(self, owner: str, at_office: str) -> Iterator[PortfolioEntry]:
         sources = self._sources.get(owner, {})
@@ -140,8 +160,9 @@ class Portfolios:
             names.update(name for party, name in extract.new_names if party == owner)
         return names
 
-    def _list_countries(self, owner: str) -> set[str]:
-        return {source.country for source in self._sources.get(owner, {}).values()} - {""}
+    def _list_countries(self, owner: str, office: str = "") -> set[str]:
+        sources = self._sources.get(owner, {}).values()
+        return {source.country for source in sources if source.country and office in {"", source.office}}
 
 
 def _list_imported_owners(scenario: Scenario) -> Iterator[tuple[str, ImportedOwner]]:

@@ -13,6 +13,7 @@ import pytest
 import ipchain
 from ipchain.api.result import reading_of
 from ipchain.cli.app import main
+from ipchain.problems import ScenarioError
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.register_tables import build_rights_table
 from ipchain.rights.lifecycle import PHASE, Phase, State
@@ -74,6 +75,7 @@ def test_three_spellings_on_the_terminal_the_page_and_in_a_stored_run(write, cap
     assert json.loads((folder / "summary.json").read_bytes())["answer"]["questions"][0]["value"] == EXPECTED
     page = (folder / "report.html").read_text("utf-8").partition('class="portfolio"')[2].partition("</details>")[0]
     assert all(text in page for text in ("KELVA 302", "Mueller Foods, GmbH", "owners: {"))
+    assert "```text\nholdings:\n  MT:\n" in (folder / "summary.md").read_text("utf-8")
 
     for file in path.parent.glob("*.csv"):
         file.unlink()
@@ -151,7 +153,7 @@ def test_sales_ends_dates_and_reruns(write):
     steps = """steps:
       - {id: part, at: 2026-06-01, assign: {right: LT-302, at_office: LT, from: mueller, to: bob, part_of: [29]}}
       - {id: sale, at: 2026-07-01, assign: {right: "101", at_office: MT, from: mueller, to: bob}}
-      - {at: 2026-08-03, surrender: {right: MT-102, at_office: MT}}
+      - {id: end, at: 2026-08-03, surrender: {right: MT-102, at_office: MT}}
     """
     result = ipchain.run(ipchain.load(write(THREE_SPELLINGS, steps)))
     portfolio = partial(result.ask, "portfolio")
@@ -164,7 +166,49 @@ def test_sales_ends_dates_and_reruns(write):
     assert portfolio("mueller", as_of="2031-01-01").value == {"owned": [], "matched": [], "doubtful": []}
     causes = {cause.change: cause for cause in portfolio("bob", why=True).but_for}
     assert (causes["sale"].finding, causes["sale"].value["owned"]) == ("decides", ["LT-302/2"])
+    deciding_steps = {cause.change for cause in portfolio("mueller", why=True).but_for if cause.finding == "decides"}
+    assert deciding_steps == {"sale", "end"}
     assert not list(find_disagreements(reading_of(result)[1]))
+
+
+def test_no_owners_lines_for_a_plain_table_that_is_known_by_its_header(write, capsys):
+    write(THREE_SPELLINGS)
+    assert main(["import", "EE.csv", "--office", "EE", "--calendar", "2026-03-02", "--write-table", "table.csv"]) == 0
+    path = write(THREE_SPELLINGS, holdings="holdings: {MT: MT.csv, EE: table.csv}")
+    assert main(["run", str(path)]) == 0
+    capsys.readouterr()
+    assert main(["ask", "latest", "portfolio", "mueller", "--json"]) == 0
+    answer = json.loads(capsys.readouterr().out)
+    assert (answer["value"]["matched"], answer["holdings_yaml"]) == (["EE-201"], "")
+
+
+def test_pasting_takes_no_right_from_a_namesake_or_from_another_party(write):
+    records = {
+        "MT": [(101, "Mueller Foods", "DE"), (102, "Mueller Foods", "AT")],
+        "EE": [(201, "Mueller Foods", "DE"), (202, "Bob", "DE")],
+    }
+    assert ask(write(records, holdings=ask(write(records)).holdings_yaml)).value["owned"] == ["EE-201"]
+    answer = ask(write(records, name="Bob GmbH"))
+    assert (answer.value["matched"], answer.holdings_yaml) == (["EE-202"], "")
+
+
+def test_a_part_of_an_imported_right_is_sold_and_bought_back(write):
+    steps = """steps:
+      - {at: 2026-06-01, assign: {right: MT-101, at_office: MT, from: mueller, to: bob, part_of: [29]}}
+      - {at: 2026-07-01, assign: {right: MT-101/2, at_office: MT, from: bob, to: mueller}}
+    """
+    assert ask(write(THREE_SPELLINGS, steps)).value["owned"] == ["MT-101", "MT-101/2", "MT-102", "LT-302"]
+    with pytest.raises(ScenarioError, match="there is no right 'MT-102/2'"):
+        ipchain.load(write(THREE_SPELLINGS, steps.replace("MT-101/2", "MT-102/2")))
+
+
+def test_the_calendar_waits_for_the_imports_of_every_ledger(write):
+    records = {"MT": [(101, MUELLER, "DE")], "EE": [(201, MUELLER, "DE")]}
+    more = """ledgers: {one: {offices: [MT]}, two: {offices: [EE, LT]}}
+steps: [{at: 2026-07-01, assign: {right: MT-101, at_office: MT, from: mueller, to: bob}}]"""
+    result = ipchain.run(ipchain.load(write(records, more)))
+    assert result.ask("portfolio", "mueller", as_of="2026-05-01").value["owned"] == ["MT-101", "EE-201"]
+    assert result.ask("portfolio", "mueller").value["owned"] == ["EE-201"]
 
 
 def test_separate_registers_each_have_their_own_owner():
