@@ -14,6 +14,7 @@ from ipchain.scenario.completing.guarantees import has_byzantine_faults
 from ipchain.scenario.dependencies import list_referenced_steps
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario.sections.identities import HOLDER_VERBS
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Query, Step, Vote
 from ipchain.scenario.switches import list_written_faults
@@ -78,6 +79,7 @@ def find_related_steps(run: RunFacts, question: Question) -> list[Step]:
     They are:
 
     - those that the question names or that belong to its deal, and the steps to which these refer;
+    - for a portfolio, those on any right or identifier, since it may have lost a right or a match;
     - those on related rights (`_find_related_rights`);
     - those that refer to any of the above.
     """
@@ -85,6 +87,9 @@ def find_related_steps(run: RunFacts, question: Question) -> list[Step]:
     step_ids |= {step.id for step in run.steps.values() if step.deal and step.deal == question.deal}
     for step_id in step_ids & run.steps.keys():
         step_ids.update(list_referenced_steps(run.steps[step_id]))
+
+    if question.kind == "portfolio":
+        step_ids |= {step.id for step in run.steps.values() if step.right or step.verb in HOLDER_VERBS}
 
     right_ids = _find_related_rights(run, question, step_ids)
     step_ids |= {step.id for step in run.steps.values() if step.right.partition("/")[0] in right_ids}
