@@ -127,7 +127,7 @@ _KINDS: Final[Mapping[QuestionKind, tuple[str, tuple[Key, ...]]]] = {
     "holder_name": ("under which name the holder of a right stands at each office", (_RIGHT, _AT_OFFICE, _AS_OF)),
     "licensees": ("who holds a current, recorded licence of a right", (_RIGHT, _AT_OFFICE, _AS_OF)),
     "portfolio": (
-        "which live rights a party owns, and which may be its own under another spelling or identifier",
+        "which live rights a party owns, or may own under another spelling or identifier",
         (Key("party", Scalar("party"), "the party concerned", is_required=True), _AT_OFFICE, _AS_OF),
     ),
 }
