@@ -261,7 +261,8 @@ def plant_ruling(monkeypatch, index, reason):
 
 
 def test_right_rulings_of_every_kind_stand():
-    assert {reason for *_, reason in HISTORY} == {"", *REASONS}
+    # Only real nodes propose a motion with keys, and the recount reads scenarios. See `tests/node/test_newcomers.py`.
+    assert {reason for *_, reason in HISTORY} == {"", *REASONS} - {"keys-impossible"}
     assert find_first_wrong_ruling() is None
 
 
