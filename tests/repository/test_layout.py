@@ -30,6 +30,7 @@ TESTS_OF_THE_IMPORT_PATH = {
     "tests/cli/test_child_processes.py",
     "tests/cli/test_names_as_input.py",
     "tests/foundation/plugins/test_bridge.py",
+    "tests/foundation/plugins/test_repaired_libraries.py",
     "tests/foundation/plugins/test_kinds_of_plugin.py",
 }
 """They check what ipchain does with a user's import path."""
