@@ -261,7 +261,7 @@ def plant_ruling(monkeypatch, index, reason):
 
 
 def test_right_rulings_of_every_kind_stand():
-    # Only real nodes propose a motion with keys, and the recount reads scenarios. See `tests/node/test_newcomers.py`.
+    # Only real nodes propose a motion with keys, and the recount reads scenarios. See `test_voting_record.py`.
     assert {reason for *_, reason in HISTORY} == {"", *REASONS} - {"keys-impossible"}
     assert find_first_wrong_ruling() is None
 
