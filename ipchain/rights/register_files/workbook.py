@@ -46,9 +46,14 @@ _EMPTY_SHEET: Final = b"<sheetData></sheetData>"
 
 _VALUE_END: Final = re.compile(rb"</(?:\w++:)?(?:v|is)>")
 _ROW_END: Final = re.compile(rb"</(?:\w++:)?row>")
-_NON_EMPTY_CELL: Final = rb"""["'](?!(?: s="\d++")?/>)"""
-_COLUMN: Final = re.compile(rb"""r=(?<!\wr=)["']([A-Za-z]++)\d*+""" + _NON_EMPTY_CELL)
-_ROW: Final = re.compile(rb"""r=(?<!\wr=)["'][A-Za-z]++(\d{1,9}+)""" + _NON_EMPTY_CELL)
+_COLUMN: Final = re.compile(rb"""r=(?<!\wr=)["']([A-Za-z]++)\d*+["']""")
+_ROW: Final = re.compile(rb"""r=(?<!\wr=)["'][A-Za-z]++(\d{1,9}+)["']""")
+_EMPTY_CELL: Final = (
+    rb"<(?:\w++:)?c\b[^<>]*+(?:(?<=/)>|>\s*+(?:</?(?:\w++:)?(?:v|is|t)\b[^<>]*+>\s*+){0,6}</(?:\w++:)?c\s*+>)\s*+"
+)
+"""A cell without content, or with only empty tags for a value."""
+_EMPTY_CELLS: Final = re.compile(rb"(?:%b){1,16384}(<(?:\w++:)?c\b(?![^<>]*\sr\s*+=))?" % _EMPTY_CELL)
+"""Adjacent empty cells, up to a full row, and the start of the next cell if that has no reference."""
 _SHARED_STRING_INDEX: Final = re.compile(rb"""t=["']s["'][^<>]*+>\s*+<(?:\w++:)?v>(\d{1,9})<""")
 _ERROR: Final = re.compile(rb"""t=["']e["'](?=[^<>]*+>)""")
 _STYLE_OF_NEGATIVE: Final = re.compile(
@@ -125,6 +130,7 @@ class Workbook:
         """
         # A sheet that holds a chart has no cells.
         full_sheets = [raw if b"sheetData" in raw else _EMPTY_SHEET for raw in map(self._read_part, self._titles)]
+        full_sheets = list(map(_remove_empty_cells, full_sheets))
         tops = [_truncate_sheet(sheet, _TOP_BYTES // len(full_sheets)) for sheet in full_sheets]
         rows_by_sheet = self._read_sheets(tops)
 
@@ -154,7 +160,7 @@ class Workbook:
         for index, (path, title) in enumerate(self._hidden_titles.items()):
             may_hold_data = True
             with suppress(UnreadableRegister):
-                raw = self._read_part(path)
+                raw = _remove_empty_cells(self._read_part(path))
                 if not _VALUE_END.search(raw):
                     continue
                 if index < _MAX_SHEETS:
@@ -362,6 +368,11 @@ def _format_cell(value: object) -> str:
     if isinstance(value, int | float):
         return f"{value:.15g}" if isinstance(value, float) else str(value)
     return FormattedCell("0" if value == time() else str(value), DATE_FORMAT if isinstance(value, date) else "")
+
+
+def _remove_empty_cells(sheet: bytes) -> bytes:
+    """Remove the cells that have only a format. Keep those that give a cell without a reference its column."""
+    return _EMPTY_CELLS.sub(lambda cells: cells[0] if cells[1] else b"", sheet)
 
 
 def _truncate_sheet(sheet: bytes, size_bytes: int) -> bytes:

@@ -155,8 +155,30 @@ def test_a_formula_without_a_value_is_not_taken_for_an_empty_cell(cell, why):
     assert [one.row for one in reading.imported] == [3]
 
 
-def test_empty_cells_with_a_format_take_no_room():
-    assert len(read(workbook(SHEET + '<row r="1048576"><c r="XFD1048576" s="1"/></row>')).imported) == 1
+@pytest.mark.parametrize(
+    "cell",
+    [
+        '<c r="XFD1048576" s="1"/>',
+        '<c r="XFD1048576" s="1" t="n" />',  # openpyxl
+        "<c s='1' t='s' r='XFD1048576'/>",
+        '<c r="XFD1048576" s="1"></c>',
+        '<c r="XFD1048576" s="1">\n  <v/>\n</c>',
+        '<c r="XFD1048576" s="1" t="str"><v></v></c>',
+        '<c r="XFD1048576" s="1" t="inlineStr"><is><t xml:space="preserve"></t></is></c>',
+        '<x:c r="XFD1048576" s="1" t="n"><x:v /></x:c>',
+        '<c r="XFC1048576" s="1"/> <c s="1"/>',
+    ],
+)
+def test_empty_cells_with_a_format_take_no_room(cell):
+    assert read(workbook(SHEET + f'<row r="1048576">{cell}</row>')).imported == read(workbook(SHEET)).imported
+
+
+def test_an_empty_cell_gives_the_next_one_its_column():
+    texts = "".join(f'<c t="str"><v>{text}</v></c>' for text in (1, "Ann", "Registered"))
+    cells = texts + '<c r="D2" s="1"/><c s="1"><v>49758</v></c>'
+    with_references = read(workbook(rows(HEADER, (1, "Ann", "Registered", None, DATE.format(49758)))))
+    assert len(with_references.imported) == 1
+    assert read(workbook(rows(HEADER) + f'<row r="2">{cells}</row>')).imported == with_references.imported
 
 
 def test_a_print_setting_is_not_the_place_of_a_cell():
