@@ -104,6 +104,8 @@ class BrokerLogin:
 
     address: BrokerAddress
     credentials: Credentials | None = None
+    reconnect_after_s: float | None = None
+    """A fixed delay before reconnecting; None for a random, growing one."""
 
 
 class _ClosingClient(Client):

@@ -299,6 +299,10 @@ class MqttPort:
             finally:
                 self.is_connected = False
             attempts = 1 if self.connection_count > connections_before else attempts + 1
+            if self._login.reconnect_after_s is not None:
+                await asyncio.sleep(self._login.reconnect_after_s)
+                continue
+
             if self.connection_count > connections_before:
                 lost_at.append(time.monotonic())
                 if len(lost_at) == CONTESTED_DISCONNECTS and lost_at[-1] - lost_at[0] < CONTESTED_WITHIN_S:
@@ -453,7 +457,7 @@ class MqttPort:
             publish = b"" if sender == self._me else self.pacer.receive(self._owner.now(), sender, publish)
             if not publish:
                 return
-        now_us = time.monotonic_ns() // 1000
+        now_us = self._owner.now()  # rate limits and muting follow the speed of a run
         self.opener.current_view = self._owner.get_current_view()
         for frame in split_frames(publish):
             if sender == self._me and self._echo.matches(frame):

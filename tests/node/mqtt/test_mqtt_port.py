@@ -25,7 +25,7 @@ from ipchain.node.mqtt.connection import MAX_OUTBOX_FRAMES, BrokerLogin, Outbox,
 from ipchain.node.mqtt.echo import FAIL_AFTER_ECHOES, EchoMonitor, NotAuthorised
 from ipchain.node.mqtt.port import KeyElsewhere, MqttPort
 from ipchain.node.task_group import cancel_and_wait
-from ipchain.node.wire.limits import MAX_FRAME_BYTES
+from ipchain.node.wire.limits import BAD_SIGNATURES, MAX_FRAME_BYTES, MUTE_US
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.sealing import FrameSealer
 from ipchain.office.messages import Relay
@@ -373,6 +373,25 @@ def test_messages_that_were_queued_before_the_instance_was_raised_are_not_signed
 
     port.send("EM", first)
     assert [instance for _, instance, *_ in notes.spoken] == [1, 2]
+
+
+def test_a_peer_is_muted_by_the_clock_of_the_office():
+    """In a live run that is the run's clock, so that its speed does not lengthen the mute."""
+    notes = Notes()
+    port = MqttPort(BrokerLogin(BrokerAddress("127.0.0.1", 0, secured=False)), CONSORTIUM, SIGNERS["AU"], 1, notes)
+    sealer = FrameSealer(CONSORTIUM, SIGNERS["EM"], 1)
+
+    def receive(at, flipped_bits):
+        notes.now = lambda: at
+        frame = sealer.seal(Heartbeat(1, 1, 0, 0))
+        port._on_publish(f"{NETWORK}/from/EM/all", frame[:-1] + bytes([frame[-1] ^ flipped_bits]), False)
+        return port.take_message()
+
+    for _ in range(BAD_SIGNATURES):
+        receive(0, 1)
+
+    assert receive(MUTE_US - 1, 0) is None
+    assert receive(MUTE_US, 0) == ("EM", Heartbeat(1, 1, 0, 0))
 
 
 @pytest.mark.broad

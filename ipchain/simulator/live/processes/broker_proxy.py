@@ -61,6 +61,8 @@ class BrokerProxy:
     def __init__(self, office: OfficeId, endpoint: BrokerEndpoint, emulator: LinkEmulator) -> None:
         self.office: Final = office
         self.is_running = True
+        self.outage_count = 0
+        """How often `disconnect_all` was called."""
         self._endpoint = endpoint
         self._emulator = emulator
         self._server: asyncio.Server | None = None
@@ -78,6 +80,7 @@ class BrokerProxy:
 
     def disconnect_all(self) -> None:
         """Close all connections and refuse new ones, like a broker that is down."""
+        self.outage_count += 1
         if self._server is not None:
             self._server.close()
         for connection in tuple(self._connections):

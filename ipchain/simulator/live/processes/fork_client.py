@@ -28,17 +28,17 @@ _LAST_LOG_LINES: Final = 5
 
 
 class ProcessFailed(ComputerError):
-    """A process exited unexpectedly.
+    """A process exited unexpectedly. `code` is None if its exit code is unknown.
 
-    `spawned_at` is in the loop's time. `plugin_error` is the error that made it exit, if a plugin raised one.
+    `plugin_error` is the error that made it exit, if a plugin raised one.
     """
 
-    def __init__(self, who: str, code: int, log: Path, spawned_at: float) -> None:
+    def __init__(self, who: str, code: int | None, log: Path) -> None:
         log_lines = log.read_text("utf-8", "replace").splitlines() if log.exists() else []
-        super().__init__(f"the process of {who} ended by itself with code {code}; the end of its log:")
+        with_code = "" if code is None else f" with code {code}"
+        super().__init__(f"the process of {who} ended by itself{with_code}; the end of its log:")
         for line in log_lines[-_LAST_LOG_LINES:] or ["(empty)"]:
             self.add_note(line)  # the command line prints each note on a line of its own
-        self.spawned_at = spawned_at
         self.plugin_error = PluginError(f"at {who}: {log_lines[-1]}") if code == PLUGIN_FAILED and log_lines else None
 
 
@@ -48,7 +48,6 @@ class ForkedProcess:
     def __init__(self, pid: int) -> None:
         self.pid: Final = pid
         self.exit_code: asyncio.Future[int] = asyncio.get_running_loop().create_future()
-        self.spawned_at: Final = asyncio.get_running_loop().time()
 
     def kill(self) -> None:
         """Send SIGKILL."""

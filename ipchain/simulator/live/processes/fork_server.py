@@ -47,6 +47,8 @@ from ipchain.simulator.live.processes.run_layout import PLUGIN_FAILED, RelayerRe
 
 _EPOCH: Final = 1
 _CLEANUP_TIMEOUT_S: Final = 10
+_RECONNECT_AFTER_S: Final = 0.01
+"""The broker of a run is back within moments, and the wait of a deployed office would be multiplied by the speed."""
 
 
 class ForkServer:
@@ -135,7 +137,9 @@ class _LedgerConfig:
             verifier=self._verifier,
             folder=layout.get_data_folder(office),
             broker=BrokerLogin(
-                BrokerAddress(request.host, request.port, secured=layout.is_secured), layout.get_credentials(office)
+                BrokerAddress(request.host, request.port, secured=layout.is_secured),
+                layout.get_credentials(office),
+                _RECONNECT_AFTER_S,
             ),
             cipher=self._ciphers[office],
             waits_for_begin=True,

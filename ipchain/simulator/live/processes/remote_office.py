@@ -51,8 +51,8 @@ _POLL_S: Final = 0.01
 _UNKNOWN_RECORD_COUNT: Final = -1
 """The number of unsynced records of a killed process is unknown."""
 
-_STORE_FAILED: Final = 4
-"""The exit code of an office whose store failed (see `fork_server`)."""
+_COMPUTER_ERROR: Final = 4
+"""The exit code of an office whose store or first connection failed (see `fork_server`)."""
 
 RecordEvent = Callable[[Micros, Event], None]
 
@@ -81,7 +81,7 @@ class RemoteOffice:
         *,
         now: Callable[[], Micros],
         record: RecordEvent,
-        failed: Callable[[ProcessFailed], None],
+        failed: Callable[[Exception], None],
         ledger: str = "",
     ) -> None:
         self.office: Final = office
@@ -132,24 +132,30 @@ class RemoteOffice:
         request = SpawnRequest(self.office, LOOPBACK, port, ledger=self._ledger)
         while not self._is_over:
             (self.data_folder / CONTROL_SOCKET).unlink(missing_ok=True)  # left by a killed process
+            outage_count = self._proxy.outage_count
             self._process = process = await self._forks.spawn(request)
-            process.exit_code.add_done_callback(partial(self._on_exit, process))
+            process.exit_code.add_done_callback(partial(self._on_exit, process, outage_count))
             while not (process.exit_code.done() or (self.data_folder / CONTROL_SOCKET).exists()):  # noqa: ASYNC110 - done by another process
                 await asyncio.sleep(_POLL_S)
             if process.exit_code.done():
                 continue
 
-            async with connect(self.data_folder, self._receive, patience_s=_START_TIMEOUT_S) as control:
-                await control.follow()
-                self._report_missed_events()
-                for role in tuple(self.key_rings):
-                    await control.set_keys(role, self.key_rings[role].changes)
-                if self._schema_version:
-                    await control.set_schema(self._schema_version)
-                self._control.set_result(control)
-                await control.gone.wait()
+            with suppress(OfficeGone):  # `_on_exit` says why
+                await self._follow_process()
             await process.exit_code
             request = replace(request, start=request.start + 1, told=self._height)
+
+    async def _follow_process(self) -> None:
+        """Connect to a new process, restore what the scenario has set, and receive its events until it exits."""
+        async with connect(self.data_folder, self._receive, patience_s=_START_TIMEOUT_S) as control:
+            await control.follow()
+            self._report_missed_events()
+            for role in tuple(self.key_rings):
+                await control.set_keys(role, self.key_rings[role].changes)
+            if self._schema_version:
+                await control.set_schema(self._schema_version)
+            self._control.set_result(control)
+            await control.gone.wait()
 
     async def get_control_client(self) -> ControlClient:
         """Return the control client of the current process, or wait for the next one while the office is down."""
@@ -276,14 +282,21 @@ class RemoteOffice:
         return True
 
     async def fetch_final_state(self, on: date, rights: Sequence[RightId] = ()) -> tuple[Event, ...]:
-        """Fetch the final state of a running office, and ignore its later events."""
-        if self.status is None:
+        """Fetch the final state of a running office, and ignore its later events. Raises if its process fails."""
+        process = self._process
+        if process is None or self.status is None:
             return ()
         self.resume()
         control = await self.get_control_client()
         # The queries leave in one write, so the office answers them all from one state.
         reads = asyncio.gather(*(control.read(right, on) for right in rights))
-        responses, final_events = await asyncio.gather(reads, control.show_end(on))
+        try:
+            responses, final_events = await asyncio.gather(reads, control.show_end(on))
+        except OfficeGone:
+            code = await process.exit_code
+            if self._is_write_failure(code):
+                return ()
+            raise self._build_failure(code) from None
         self._record = _ignore
         views = {right: response.view for right, response in zip(rights, responses, strict=True)}
         self.final_views = FetchedViews(self._height, views)
@@ -297,12 +310,27 @@ class RemoteOffice:
             process.kill()
             await process.exit_code
 
-    def _on_exit(self, process: ForkedProcess, ended: "asyncio.Future[int]") -> None:
-        if self._is_disk_full and process is self._process and ended.result() == _STORE_FAILED:
-            self.kill(self._now())
-        elif process is not self._killed:
-            log = self._layout.get_office_log(self.office)
-            self._on_failure(ProcessFailed(self._description, ended.result(), log, process.spawned_at))
+    def _on_exit(self, process: ForkedProcess, outage_count: int, ended: "asyncio.Future[int]") -> None:
+        """Fail the run, unless the scenario caused the exit. `outage_count` is that of the process's start."""
+        if process is self._killed or ended.cancelled():
+            return
+
+        code = ended.result()
+        is_starting = not self._control.done()
+        if code == _COMPUTER_ERROR and is_starting and outage_count != self._proxy.outage_count:
+            return  # an outage broke its probe of the broker, so `run` forks another
+        if self._is_write_failure(code):
+            self.kill(self._now(), "write-failed")
+        else:
+            self._is_over = True
+            self._on_failure(self._build_failure(code))
+
+    def _is_write_failure(self, code: int) -> bool:
+        return self._is_disk_full and code == _COMPUTER_ERROR
+
+    def _build_failure(self, code: int) -> Exception:
+        failure = ProcessFailed(self._description, code, self._layout.get_office_log(self.office))
+        return failure.plugin_error or failure
 
     # ---- events ----------------------------------------------------------------------------------
 

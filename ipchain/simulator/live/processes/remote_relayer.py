@@ -161,7 +161,7 @@ class RemoteRelayer:
             request = self._request
             description = f"relayer {request.number} of the link '{request.link}'"
             log = self._layout.get_relayer_log(request)
-            self._run.fail(ProcessFailed(description, ended.result(), log, self.process.spawned_at))
+            self._run.fail(ProcessFailed(description, ended.result(), log))
 
 
 def _select_offices(world: ProcessWorld, predicate: Callable[[OfficeId], bool]) -> tuple[OfficeId, ...]:

@@ -6,7 +6,7 @@ connection.
 
 import asyncio
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, suppress
 from fractions import Fraction
 from pathlib import Path
 from typing import Final
@@ -68,13 +68,14 @@ from ipchain.scenario.driver.topology import build_topology
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Register
 from ipchain.simulator.live.processes.broker_proxy import BrokerProxy, build_endpoint
-from ipchain.simulator.live.processes.fork_client import ForkClient, ProcessFailed
+from ipchain.simulator.live.processes.fork_client import ForkClient
 from ipchain.simulator.live.processes.link_emulator import LinkEmulator, OnFrame
 from ipchain.simulator.live.processes.mirrored_ring import MirroredRing
 from ipchain.simulator.live.processes.paced_frames import PacedFrames
 from ipchain.simulator.live.processes.remote_office import FetchedViews, RemoteOffice
 from ipchain.simulator.live.processes.run import NETWORK, ProcessRun
 from ipchain.simulator.live.processes.run_layout import RunLayout
+from ipchain.simulator.live.processes.supervised_broker import SupervisedBroker
 
 _POLL_S: Final = 0.02
 
@@ -123,6 +124,7 @@ class ProcessWorld:
         self._paced_frames: PacedFrames | None = None
         """None if no link has a bandwidth limit."""
         self.remote_offices: dict[OfficeId, RemoteOffice] = {}
+        self._is_outage = False
         self._ledgers: dict[OfficeId, tuple[BlockRecord, ...]] = dict.fromkeys(self._offices, ())
 
     @property
@@ -154,7 +156,7 @@ class ProcessWorld:
     def run(self, progress: ReportProgress | None = None) -> None:
         """Run the whole scenario. An interrupt ends the run early, and the trace says so.
 
-        Raises ComputerError if no broker is installed or an office process fails.
+        Raises ComputerError if no broker is installed or a process fails.
         """
         self.end(*self._run.execute(((self,),), self.begin, progress))
 
@@ -172,7 +174,7 @@ class ProcessWorld:
     async def set_up(self, cleanup: AsyncExitStack, layout: RunLayout, forks: ForkClient) -> None:
         """Start the broker, and make a proxy for each office."""
         layout = layout.for_ledger(self.scenario.ledger)
-        self._broker = broker = cleanup.enter_context(
+        broker = cleanup.enter_context(
             running_broker(layout.broker_folder, NETWORK, self._offices, secured=layout.is_secured)
         )
         kinds = list_message_kinds(
@@ -189,12 +191,11 @@ class ProcessWorld:
             on_frame=self._on_frame,
         )
 
-        self._proxies: list[BrokerProxy] = []
-        self._broker_restarted_at = 0.0
+        proxies: list[BrokerProxy] = []
         for office in self._offices:
             proxy = self.emulator.receivers[office] = BrokerProxy(office, build_endpoint(broker, office), self.emulator)
             cleanup.push_async_callback(proxy.close)
-            self._proxies.append(proxy)
+            proxies.append(proxy)
             self.remote_offices[office] = RemoteOffice(
                 office,
                 layout,
@@ -202,9 +203,10 @@ class ProcessWorld:
                 proxy,
                 now=self._run.now,
                 record=self.merger.add,
-                failed=self._on_office_failure,
+                failed=self._run.fail,
                 ledger=self.scenario.ledger,
             )
+        self._broker = SupervisedBroker(broker, proxies, self.scenario.ledger)
 
         if self.network.has_bandwidth_limit:
             self._paced_frames = PacedFrames(self.scenario, kinds, self._run, self.emulator, self.remote_offices)
@@ -213,12 +215,14 @@ class ProcessWorld:
 
     async def fork(self) -> None:
         """Start the processes of the offices, and wait until all are connected."""
+        self._spawn(self._broker.watch())
         for remote in self.remote_offices.values():
             self._spawn(remote.run())
         for remote in self.remote_offices.values():
             control = await remote.get_control_client()
-            while not (await control.standing()).hears:  # noqa: ASYNC110 - asked of another process
-                await asyncio.sleep(_POLL_S)
+            with suppress(OfficeGone):  # its exit fails the run
+                while not (await control.standing()).hears:  # noqa: ASYNC110 - asked of another process
+                    await asyncio.sleep(_POLL_S)
 
     def start(self) -> None:
         """Start the offices."""
@@ -230,6 +234,14 @@ class ProcessWorld:
         was_paused = not self.remote_offices[office].unpaused.is_set()
         await self.remote_offices[office].begin(self._run.clock)
         if not was_paused:
+            self._lateness.note(due, self._run.now())
+            await self._measure_reconnection(due, office)
+
+    async def _measure_reconnection(self, due: Micros, office: OfficeId) -> None:
+        """Count as lateness the time for which an office is disconnected although no fault says so."""
+        proxy = self.emulator.receivers[office]
+        while self.is_free(office) and not (self._is_outage or proxy.is_connected):
+            await asyncio.sleep(_POLL_S)
             self._lateness.note(due, self._run.now())
 
     def _ping_periodically(self, now: Micros) -> None:
@@ -382,6 +394,7 @@ class ProcessWorld:
         # Waiting inputs are in socket buffers and cannot be counted.
         self.record(now, OfficeResumed(office, 0))
         self.remote_offices[office].resume()
+        self._spawn(self._measure_reconnection(now, office))
 
     def fill_disk(self, _now: Micros, office: OfficeId) -> None:
         """Forbid the office's process to write to files."""
@@ -409,33 +422,25 @@ class ProcessWorld:
         if self._paced_frames is not None:
             self._paced_frames.flow_control.drop_on_closed_links()
 
-    def start_broker(self, _now: Micros) -> None:
-        """Restart the broker. The offices reconnect by themselves."""
-        self._spawn(self._restart_broker())
+    def start_broker(self, now: Micros) -> None:
+        """End the outage. The offices reconnect during it, so any that has not yet done so is late."""
+        self._is_outage = False
+        for office in self._offices:
+            self._spawn(self._measure_reconnection(now, office))
 
     def stop_broker(self, _now: Micros) -> None:
         """Kill the broker. It loses the messages that it has not forwarded."""
-        self._broker.kill()
-        for proxy in self._proxies:
-            proxy.disconnect_all()
-            if self._paced_frames is not None:
-                self._paced_frames.flow_control.disconnect(proxy.office)
-
-    async def _restart_broker(self) -> None:
-        await asyncio.to_thread(self._broker.start)
-        for proxy in self._proxies:
-            await proxy.open()
-        self._broker_restarted_at = asyncio.get_running_loop().time()
-
-    def _on_office_failure(self, error: ProcessFailed) -> None:
-        """Fail the run, unless the process exited because the broker was down. Then it is forked again."""
-        if error.plugin_error or (self._broker.runs and error.spawned_at > self._broker_restarted_at):
-            self._run.fail(error.plugin_error or error)
+        self._is_outage = True
+        self._spawn(self._broker.restart())
+        if self._paced_frames is not None:
+            for office in self._offices:
+                self._paced_frames.flow_control.disconnect(office)
 
     # ---- shutdown --------------------------------------------------------------------------------
 
     async def close(self) -> None:
         """Fetch the final state of the running offices, kill all processes, and read their stores."""
+        self._broker.check()
         remotes = self.remote_offices.values()
         now = self._run.now()
         today = self.driver.calendar.legal_date(now)
