@@ -1,0 +1,101 @@
+"""A slice of the campaign `joining`, and what else a newcomer meets on real offices.
+
+`test_rolling_upgrade` plants the bugs that `find_faults` must find.
+"""
+
+import shutil
+
+import pytest
+
+from tests.campaigns.joining import FOUNDERS, run_joining, start_growing_network
+from tests.campaigns.rolling_upgrade import wait_for
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.broad
+def test_two_offices_join_a_single_founder_and_are_full_members(tmp_path):
+    _, faults = run_joining(tmp_path, "raft", FOUNDERS[:1], is_full_member=True)
+    assert faults == []
+
+
+@pytest.mark.broad
+def test_a_founder_with_the_old_file_stops_and_continues_with_the_new_one(tmp_path):
+    _, faults = run_joining(tmp_path, "pbft", FOUNDERS, is_late=True)
+    assert faults == []
+
+
+def test_two_offices_join_a_single_founder_under_load_through_nats(tmp_path):
+    _, faults = run_joining(tmp_path, "raft", FOUNDERS[:1], up_options="--program nats")
+    assert faults == []
+
+
+@pytest.mark.broad
+def test_a_ballot_after_the_deciding_one_is_recorded(tmp_path):
+    with start_growing_network(tmp_path, "raft", ("EM", "LT", "MT")) as growing:
+        growing.hold_vote("suspend MT", ["EM", "LT"])
+        wait_for(lambda: "adopted" in growing.run("node motions MT").stdout, "the decision")
+        assert "EM yes, LT yes, MT no" in growing.run("node vote MT suspend-MT-1 no").stdout
+
+
+@pytest.mark.broad
+@pytest.mark.parametrize("backed_up", ["EM", "PT"], ids=["before the admission", "only the newcomer"])
+def test_a_grown_network_is_restored_from_one_backup(backed_up, tmp_path):
+    file = "network/consortium.yaml"
+    with start_growing_network(tmp_path, "raft", ["EM"]) as growing:
+        network = growing.network
+        growing.run("node file EM register right=kept kind=trade-mark owner=ann")
+        growing.run("node backup EM EM.db")
+        card = growing.add("PT")
+        assert "restart every office" in growing.run(f"node propose EM admit PT --card {card}", 1).stdout
+        growing.restart_in_turn(["EM"])
+        growing.start_candidate("PT")
+        assert "--card" in growing.run("node propose EM admit PT", 1).stdout
+        assert "admit PT" in growing.run(f"node propose EM expel PT --card {card}", 2).stderr
+        growing.hold_vote("admit PT", ["EM"], f"--card {card}")
+        growing.run_until_success("node import PT marks.csv")
+        growing.run("node backup PT PT.db")
+
+        for office in ("EM", "PT"):
+            network.processes[office].kill()
+            network.processes[office].wait()
+            shutil.rmtree(tmp_path / f"network/offices/{office}/data")
+            keys = f"network/offices/{office}/keys"
+            growing.run(
+                f"node rotate {office} consensus --keys {keys} --recovery {keys} --consortium {file} --test-keys"
+            )
+        recover = f"consortium recover {file} {backed_up}.db EM-consensus-change.yaml"
+        assert "missing: PT" in growing.run(recover, 2).stderr
+        growing.run(f"{recover} PT-consensus-change.yaml")
+        growing.run(f"node restore {backed_up} {backed_up}.db --consortium {file}")
+        del network.processes["PT" if backed_up == "EM" else "EM"]  # so that it starts with --new
+
+        growing.restart_in_turn(["EM", "PT"])
+        if backed_up == "EM":
+            growing.hold_vote("admit PT", ["EM"], f"--card {card}")
+        growing.run_until_success("node import PT marks.csv")
+        growing.run_until_success("node file EM register right=later kind=trade-mark owner=ann --reference later")
+        growing.restart_in_turn(["EM", "PT"])
+        growing.run_until_success("certify network/offices/PT --right PT-900071 --force")
+        growing.run("consortium keys EM --out current.keys.json")
+        growing.run("verify PT-PT-900071.certificate.txt --keys current.keys.json")
+        growing.run("node show PT kept")
+
+
+@pytest.mark.broad
+def test_a_newcomers_recording_replays_across_its_admission_and_its_register_is_exported(tmp_path):
+    with start_growing_network(tmp_path, "raft", ["EM"]) as growing:
+        card = growing.add("PT")
+        growing.restart_in_turn(["EM"])
+        growing.network.key_option += " --record recordings"
+        growing.start_candidate("PT")
+        growing.hold_vote("admit PT", ["EM"], f"--card {card}")
+        growing.run_until_success("node import PT marks.csv")
+        assert '"PT"' in growing.network.gateways["EM"].get("/openapi.json").text
+        growing.run("node export PT --out exported")
+        growing.network.processes["PT"].terminate()
+        growing.network.processes["PT"].wait()
+
+        (recording,) = (path for path in (tmp_path / "recordings").rglob("*") if path.is_file())
+        growing.run(f"replay {recording}")
+    assert any("KELVA" in path.read_text() for path in (tmp_path / "exported").rglob("*.*"))
