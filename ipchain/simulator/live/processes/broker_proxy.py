@@ -18,6 +18,7 @@ from ipchain.simulator.live.processes.link_emulator import LinkEmulator
 from ipchain.simulator.live.processes.mqtt_packets import (
     CONNECT,
     PUBLISH,
+    SUBACK,
     MalformedPacket,
     MqttPacket,
     PacketReader,
@@ -69,7 +70,7 @@ class BrokerProxy:
         self._port = ReservedPort(LOOPBACK)
         self._connections: set[_Connection] = set()
         self._active_connection: _Connection | None = None
-        """The newest connection whose broker has answered."""
+        """The newest connection whose subscription the broker has confirmed."""
 
     async def open(self) -> int:
         """Start listening, on the same port every time, and return the port."""
@@ -122,10 +123,6 @@ class BrokerProxy:
             server_hostname=server_name,
         )
 
-    def on_connected(self, connection: "_Connection") -> None:
-        """Note that both sides are connected."""
-        self._active_connection = connection
-
     def on_closed(self, connection: "_Connection") -> None:
         """Forget a closed connection."""
         self._connections.discard(connection)
@@ -147,6 +144,8 @@ class BrokerProxy:
 
     def handle_broker_packet(self, packet: MqttPacket, connection: "_Connection") -> None:
         """Pass a packet from the broker to the office, through the emulator if it comes from a peer."""
+        if packet.type == SUBACK and connection in self._connections:
+            self._active_connection = connection
         if packet.type != PUBLISH:
             connection.send_to_office(packet.header + packet.body)
             return
@@ -208,8 +207,6 @@ class _Connection:
     def _broker_connected(self) -> None:
         if self.office.is_closed:
             self.broker.close()
-        else:
-            self._proxy.on_connected(self)
 
     def _from_office(self, packet: MqttPacket) -> None:
         self.send_to_broker(self._proxy.handle_office_packet(packet))

@@ -11,6 +11,7 @@ from ipchain.errors import IpchainError
 
 CONNECT: Final = 1
 PUBLISH: Final = 3
+SUBACK: Final = 9
 
 _MAX_LENGTH_BYTES: Final = 4
 _KEEP_ALIVE: Final = slice(8, 10)
