@@ -1,6 +1,6 @@
 # To change this scenario: ipchain scenarios copy european-patent-sale
 ipchain: 1
-title: Where, and from when, is the buyer of a European patent protected?
+title: Where and from when is the buyer of a European patent protected?
 description: >
   A European patent is validated in five states, and later assigned by one contract. The EPO's
   register has closed by then, so each state must record the assignment. The buyer has it recorded
@@ -40,6 +40,8 @@ expect:
     legal_effect: {of: sale, in: [DE, FR, GB, LT], not_in: [IT]}
     workstream: regulation
     why: Only in Germany does the contract alone bind third parties
+  - {id: buyer-owns-it, at_end: {right: pump, at_offices: [DE, FR, GB, IT, LT], owner_in_law: birch}, workstream: regulation}
+  - {id: one-owner, always: one-owner, workstream: regulation}
 ask:
   legal_effect: sale
   but_for: [registers=separate]
