@@ -114,6 +114,8 @@ class BatchPrinter(RunPrinter):
         for _, details in sorted(self._details, key=lambda entry: batch.rank_by_verdict(entry[0])):
             draw((BLANK, *details))
         notes = list(batch.format_assumed_law(self._rows, self._table_language))
+        if not self.output.quiet:
+            notes += batch.format_untested_invariants(self._rows, self._table_language)
         if len(finished) < planned_count:
             notes.append(Paragraph(f"not started: {planned_count - len(finished)} of {planned_count} runs"))
         if self._transport and not self.output.quiet:

@@ -27,7 +27,7 @@ from ipchain.report.comparison.terminal.details import format_all_results, forma
 from ipchain.report.comparison.terminal.output import (
     format_comparison,
     format_disclaimer,
-    format_early_end,
+    format_omissions,
     format_register_warning,
     format_verdict,
 )
@@ -164,7 +164,7 @@ def _reanalyse_comparison(
         if output.verbose:
             terminal.print_blocks(format_all_results(view))
         terminal.print_blocks(format_statistics(view))
-        terminal.print_blocks((*format_disclaimer(view), *format_early_end(view), format_verdict(view, None)))
+        terminal.print_blocks((*format_disclaimer(view), *format_omissions(view), format_verdict(view, None)))
     if out is not None:
         command = ["ipchain", "compare", str(folder)]
         if baseline:

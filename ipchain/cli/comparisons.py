@@ -34,7 +34,7 @@ from ipchain.report.comparison.terminal.output import (
     format_commands,
     format_comparison,
     format_disclaimer,
-    format_early_end,
+    format_omissions,
     format_register_warning,
     format_verdict,
 )
@@ -116,7 +116,7 @@ def run_comparison(
         draw(_format_storage_notes(comparison, saved, elapsed_us, verbose=verbose))
         draw(format_disclaimer(view))
     if not quiet or exit_code is not Exit.SUCCESS:
-        draw((*format_early_end(view), format_verdict(view, saved.folder), *format_commands(view, exit_code.value)))
+        draw((*format_omissions(view), format_verdict(view, saved.folder), *format_commands(view, exit_code.value)))
     printer.print_annotations(format_annotations(summary, planned.name_or_path))
 
     alerts = tuple(_describe_alerts(summary))

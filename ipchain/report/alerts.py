@@ -64,6 +64,8 @@ def warn_of_unexpected_failure(
     optional_verdicts = {check.verdict for check in checks if not check.is_required}
     fails_if_strict = "does-not-hold" in optional_verdicts or (verdict == "holds" and "not-tested" in optional_verdicts)
     remedy = _say("alert-strict", flag=strict_flag) if fails_if_strict else _say("alert-add-expectation")
+    if register == "stalled" and verdict == "holds" and not fails_if_strict:
+        remedy = _say("alert-name-liveness")
     messages = {
         "split": _say("alert-split", remedy=remedy),
         "broken": _say("alert-broken", remedy=remedy),

@@ -196,6 +196,7 @@ def _build_run_suite(suite: JUnitSuite) -> Element:
         "seed": str(run_inputs.seed),
         "verdict": summary.verdict,
         "invariants_not_tested": str(count_invariants(summary.checks).not_tested),
+        "invariants_gave_up": " ".join(summary.untested_invariants),
         "ended": summary.ended,
         "model": summary.model,
         "overrides": " ".join(run_inputs.overrides),

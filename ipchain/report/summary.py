@@ -374,6 +374,11 @@ class Summary(Struct, frozen=True, kw_only=True):
         return self.answer.register != "whole"
 
     @property
+    def untested_invariants(self) -> tuple[str, ...]:
+        """The names of the built-in invariants that were not tested, although there was something to check."""
+        return tuple(check.printed_name for check in self.checks if check.gave_up)
+
+    @property
     def broken_guarantee_ids(self) -> tuple[str, ...]:
         """The ids of the guarantees that were violated without failing the run."""
         if self.verdict == "does-not-hold":

@@ -180,6 +180,10 @@ class GuaranteeChecker:
             self._guarantee.close(close_at)
 
         tally = self._guarantee.tally
+        if tally.omission and not tally.coverage_gap and self._expectation is None:
+            tally.coverage_gap = tally.omission
+            tally.is_gap_excused = True
+
         breach = tally.first_violation
         expects_breach = self._expectation is not None and self._expectation.kind == "violates"
         if breach is not None:
@@ -194,7 +198,7 @@ class GuaranteeChecker:
         elif tally.evaluation_count == 0 and not tally.is_gap_excused:
             finding = Finding.NOT_TESTED
             missing_window = self._timeline.explain_missing_window(self._window)
-            reason = missing_window or tally.coverage_gap or tally.untested_reason
+            reason = missing_window or tally.coverage_gap or tally.untested_reason or tally.omission
             observed = reason or observation_sentence("never-checked")
         elif tally.coverage_gap or self._lacks_entry:
             finding = Finding.NOT_TESTED
@@ -204,7 +208,7 @@ class GuaranteeChecker:
             observed = observation_sentence("never-violated", checks=tally.evaluation_count)
         else:
             finding = Finding.HOLDS
-            observed = tally.success_description or _describe_success(tally.evaluation_count)
+            observed = tally.success_description or tally.omission or _describe_success(tally.evaluation_count)
         return self._build_verdict(finding, observed)
 
     def _build_verdict(self, finding: Finding, observed: str) -> Verdict:

@@ -193,6 +193,7 @@ class CheckTally:
         "evaluation_count",
         "first_violation",
         "is_gap_excused",
+        "omission",
         "success_description",
         "untested_reason",
     )
@@ -206,6 +207,8 @@ class CheckTally:
         """A part of the test that never happened. It makes the whole guarantee not tested."""
         self.is_gap_excused = False
         """True if the guarantee itself excludes the `coverage_gap` part. If built in, the run can still pass."""
+        self.omission = ""
+        """A part that it had to leave out. If built in, that is an excused gap; an expectation holds for the rest."""
         self.success_description = ""
         """A description of how the guarantee held, if it can hold in more than one way."""
 

@@ -17,6 +17,7 @@ from ipchain.scenario.message_delays import (
 )
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
+from ipchain.scenario.sections.faults import Slow
 from ipchain.scenario.sections.network import Network
 
 MIN_ORDINARY_LATENCY_US: Final = SECOND
@@ -40,13 +41,24 @@ def estimate_ordinary_latency(scenario: Scenario) -> Micros:
     model = MODELS[consensus.model]
     interval_us = consensus.settings.block_interval_us
 
-    # A request travels to the leader, waits for the decision in progress and for its own, and the result travels back.
-    message_delays = 2 * max(1, model.delays_for(len(consensus.members))) + 2
-    latency_us = interval_us + consensus.relay_window_us + message_delays * _estimate_message_delay(scenario)
+    transit_us = _count_message_delays(scenario) * _estimate_message_delay(scenario)
+    latency_us = interval_us + consensus.relay_window_us + transit_us
     latency_us += _estimate_client_round_trip(scenario)
     if is_lossy(scenario.network):  # a lost message is sent again well before the leader is suspected
         latency_us += model.message_table.leader_timeout_us(consensus.settings) // 2
     return max(MIN_ORDINARY_LATENCY_US, 2 * interval_us, latency_us)
+
+
+def estimate_added_latency(scenario: Scenario, fault: Slow) -> Micros:
+    """Estimate how much longer a request takes at an office whose messages this fault delays."""
+    route_us = max(compute_route_delays(scenario).values(), default=0)
+    return _count_message_delays(scenario) * (fault.plus_us + int(route_us * max(0, fault.times - 1)))
+
+
+def _count_message_delays(scenario: Scenario) -> int:
+    """Count the way to the leader, the decision in progress, the request's own decision, and the way back."""
+    consensus = scenario.consensus
+    return 2 * max(1, MODELS[consensus.model].delays_for(len(consensus.members))) + 2
 
 
 def estimate_short_wait(scenario: Scenario) -> Micros:

@@ -28,4 +28,5 @@ def build_comparison_row(summary: ComparisonSummary, verdict: RunVerdictName, fo
         folder=folder,
         is_under_assumed_law=summary.is_under_assumed_law,
         is_comparison=True,
+        untested_invariants=tuple(summary.count_untested_runs()),
     )

@@ -25,6 +25,7 @@ def format_comparison_junit(summary: ComparisonSummary, file: str, reproduce: st
             "note": summary.note,
             "title": summary.title,
             "verdict": cell.verdict,
+            "invariants_gave_up": " ".join(summary.count_untested_runs(cell.name)),
             "runs": str(cell.runs),
             "left_over": str(cell.left_over),
             "model": cell.model,

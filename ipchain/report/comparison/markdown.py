@@ -27,6 +27,7 @@ from ipchain.report.comparison.wording import (
     append_undecided,
     describe_holm_families,
     describe_passing_cells,
+    describe_untested_invariants,
     explain_check_result,
     format_difference,
     format_difference_row,
@@ -116,6 +117,7 @@ def _build_answer_blocks(summary: ComparisonSummary, answer: ComparisonAnswer, l
     verdict = Strong(format_verdict_label(summary.verdict, answer.register)), f": {describe_passing_cells(summary)}."
     left_over = say("left-over", count=summary.left_over, total=summary.left_over + summary.runs)
     yield SentenceLines((verdict, Verbatim(summary.note), Verbatim(left_over) if summary.left_over else ""))
+    yield Paragraph(describe_untested_invariants(summary, language))
     if has_legal_results(summary):
         yield Paragraph(Localizer(language).say("legal-notes.unchecked"))
     yield Paragraph(AuthorText(translate_text(summary.description, language)))

@@ -178,7 +178,7 @@ def _list_failure_rate_bounds(checks: Sequence[CheckSummary]) -> Iterator[tuple[
 
 def _was_applicable(result: CheckInCell) -> bool:
     """Return False for a guarantee that found nothing to check in any run of the cell."""
-    return bool(result.tested + result.untested + result.left_over)
+    return bool(result.tested + result.untested + result.left_over + result.gave_up)
 
 
 def _holds_wherever_applicable(check: CheckSummary) -> bool:
@@ -232,8 +232,9 @@ def _describe_counts(check: CheckSummary, result: CheckInCell, words: Localizer)
     sentences = [_describe_failure_count(check, result, words)]
     if result.failed and result.passed:
         sentences.append(words.say("comparison.seeds", seeds=list_seeds(result.failed_seeds, words)))
-    if result.untested and result.tested:
-        sentences.append(words.say("comparison.untested-more", count=result.untested))
+    untested_count = max(result.untested, result.gave_up)
+    if untested_count and result.tested:
+        sentences.append(words.say("comparison.untested-more", count=untested_count))
     if result.left_over:
         sentences.append(words.say("comparison.never-played", count=result.left_over))
     if result.worst is not None and result.verdict == "holds":  # otherwise an example follows

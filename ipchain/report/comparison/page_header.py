@@ -24,6 +24,7 @@ from ipchain.report.comparison.page_answer_grids import describe_case_facts
 from ipchain.report.comparison.page_tables import is_narrowed
 from ipchain.report.comparison.questions import answer_question_over_runs
 from ipchain.report.comparison.summary import ComparisonAnswer, ComparisonSummary
+from ipchain.report.comparison.wording import describe_untested_invariants
 from ipchain.report.page.frame import PageHeader, VerdictBar
 from ipchain.report.page.verdict import choose_banner, translate_territorial_note
 from ipchain.report.page.words import Localizer
@@ -128,6 +129,8 @@ def _build_verdict_bar(summary: ComparisonSummary, answer: ComparisonAnswer, wor
         counts = words.say("comparison.suspended-count", count=suspended_count, total=len(summary.cells))
     elif not any(result.failed for check in summary.checks for result in check.cells):
         counts = words.say("comparison.none-failed", runs=summary.runs)
+    if untested := describe_untested_invariants(summary, words.language):
+        counts = words.sentences(counts, untested)
     return VerdictBar("holds", words.say("comparison.stamp-holds"), counts, identity)
 
 

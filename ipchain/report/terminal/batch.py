@@ -59,6 +59,7 @@ class BatchRow(Struct, frozen=True, kw_only=True):
     is_under_assumed_law: bool
     is_comparison: bool = False
     trace_sha256: str = ""
+    untested_invariants: tuple[str, ...] = ()
 
     def describe_location(self, language: Language) -> str:
         """Name the folder, or say that there is none."""
@@ -148,6 +149,17 @@ def format_assumed_law(rows: Iterable[BatchRow], language: Language) -> Iterator
     mark = Section("assumed")("quiet").text(language)
     for name in dict.fromkeys(row.name for row in rows if row.is_under_assumed_law):
         yield HangingLine("", StyledText(f"{name}: {mark}", "doubt"))
+
+
+def format_untested_invariants(rows: Iterable[BatchRow], language: Language) -> Iterator[Block]:
+    """Name the invariants that gave up in each scenario, which its row does not show."""
+    names_by_scenario: dict[str, dict[str, None]] = {}
+    for row in rows:
+        for invariant in row.untested_invariants:
+            names_by_scenario.setdefault(row.name, {})[invariant] = None
+    for scenario, names in names_by_scenario.items():
+        line = Section("run-view")("untested-in", name=escape_controls(scenario), checks=tuple(names))
+        yield HangingLine("", StyledText(line.text(language), "doubt"))
 
 
 def format_clean_pass(row: BatchRow, language: Language) -> Iterator[Block]:

@@ -33,6 +33,7 @@ def build_run_row(run: PrintableRun) -> BatchRow:
         folder=run.folder,
         is_under_assumed_law=mentions_assumed_law(summary.note),
         trace_sha256=summary.trace_sha256,
+        untested_invariants=summary.untested_invariants,
     )
 
 

@@ -162,6 +162,7 @@ def summarize_run(result: Result, task: RunTask) -> FinishedRun:
         stalled=any(map(_has_stalled, ledgers)),
         kept_committing=not was_late and all(map(has_kept_committing, ledgers)),
         ignored_office=not was_late and any(map(has_ignored_office, ledgers)),
+        gave_up=tuple(verdict.id for verdict in result.verdicts if verdict.gave_up),
         overload=next(filter(None, map(_find_overload, ledgers)), None),
         bottleneck=next(iter(list_bottlenecks(facts)), None),
         refused_load=find_refused_load(facts),

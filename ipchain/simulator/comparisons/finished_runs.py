@@ -111,6 +111,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `stalled` is True if a ledger no longer decided at the end.
     - `kept_committing` is True if every ledger committed after its last fault began, and was not down at the end.
       It is None before release 0.7.0. `ignored_office` is True if a ledger had stalled for a healthy office.
+    - `gave_up` has the ids of the built-in invariants that were not tested, although there was something to check.
     - `overload` is that of the first overloaded ledger.
     - `replies` answer the questions of the file. A record of a release before 0.3.0 has none.
     - `bottleneck` is the resource that was saturated longest, and `missed_faults` are those that hit nothing.
@@ -154,6 +155,7 @@ class FinishedRun(Struct, frozen=True, kw_only=True, omit_defaults=True):
     after_opening_election: RunReadings | None = None
     kept_committing: bool | None = None
     ignored_office: bool = False
+    gave_up: tuple[str, ...] = ()
 
     def figure(self, name: str) -> Fraction | None:
         """Return the value of this metric, in the metric's unit; None if the run had no sample for it."""

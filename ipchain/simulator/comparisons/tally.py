@@ -27,7 +27,8 @@ class InCell:
     The `skipped_seeds` were not run. In the `idle_seeds`, a built-in guarantee had nothing to check, which does not
     count against it. `example` is the seed and finding of the first run that failed, or else of the first untested one,
     or else, if no run passed, of the first idle one; otherwise None. For a limit, `worst` is the tested run with the
-    smallest margin to its bound.
+    smallest margin to its bound. In `gave_up_count` runs, a built-in guarantee was not tested although there was
+    something to check.
     """
 
     cell: str
@@ -39,6 +40,7 @@ class InCell:
     skipped_seeds: tuple[int, ...]
     example: tuple[int, Finding] | None
     worst: tuple[int, Finding] | None = None
+    gave_up_count: int = 0
 
     @property
     def tested_count(self) -> int:
@@ -220,6 +222,7 @@ def _tally_in_cell(check_id: str, cell: str, runs: Mapping[int, FinishedRun], se
         skipped_seeds=tuple(seeds_by_group["left_over"]),
         example=example,
         worst=min(measured_runs, key=lambda run: run[1].margin or 0, default=None),
+        gave_up_count=sum(check_id in runs[seed].gave_up for seed in seeds if seed in runs),
     )
 
 

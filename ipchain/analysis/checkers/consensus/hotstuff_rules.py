@@ -19,7 +19,7 @@ from collections import defaultdict
 from typing import Final
 
 from ipchain.analysis.checkers.consensus.voters import VoterHistory
-from ipchain.analysis.checkers.verdict import CheckTally, Handlers
+from ipchain.analysis.checkers.verdict import CheckTally, Handlers, observation_sentence
 from ipchain.analysis.quorums import compute_quorum
 from ipchain.consensus.hotstuff.committee import EPOCH_STRIDE
 from ipchain.foundation.names import Height, Micros, OfficeId
@@ -94,7 +94,8 @@ class HotStuffVoteOrderRules:
         self._last_vote[office] = (view, event.choice)
 
     def close(self, end: Micros) -> None:
-        """Do nothing: there is no final check."""
+        """Say which rules were left out."""
+        self.tally.omission = observation_sentence("hotstuff.votes-only")
 
 
 class _Node:

@@ -1,7 +1,8 @@
 """The guarantee `same-record`: two linked ledgers end with the same items of a right, as far as their link shares them.
 
 It compares the item versions that each ledger has written or copied, and the record that each reports at the end. An
-update that is still in transit excuses a difference only as long as `nothing-lost-between` allows it to wait.
+update that is still in transit excuses a difference only as long as `nothing-lost-between` allows it to wait, and
+its right counts as not tested.
 
 During the run, updates of a right must arrive in order and bring no older version. A division has its parent's links.
 
@@ -38,7 +39,7 @@ class SameRecordGuarantee:
         self.tally = CheckTally()
         self._links = {link.id: link for link in scenario.links}
         self._propagation = ChangePropagation(scenario)
-        self._delivery = delivery
+        self.delivery: Final = delivery
         self._final_records: dict[tuple[str, str], RecordShown] = {}
         self._heights: dict[tuple[str, str], Height] = {}
         """By ledger and right: the height of its last change."""
@@ -57,7 +58,7 @@ class SameRecordGuarantee:
         elif type(event) is OnLedger and type(event.seen) is MembersBelieved and not event.seen.signers:
             self._reopened_links.add(event.seen.link)
         self._propagation.observe(now, event)
-        self._delivery.observe(now, event)
+        self.delivery.observe(now, event)
         if type(event) is OnLedger and isinstance(event.seen, ItemsKept | ItemsCopied):
             self._heights[event.ledger, event.seen.right] = event.seen.height
 
@@ -83,13 +84,15 @@ class SameRecordGuarantee:
 
     def close(self, end: Micros) -> None:
         """Compare the two ends of each link that a right has crossed."""
-        self._delivery.close(end)
+        self.delivery.close(end)
+        skipped_rights: dict[str, None] = {}
         for right, link_id in self._list_published():
             link = self._links[link_id]
             records = [
                 self._final_records[ledger, right] for ledger in link.between if (ledger, right) in self._final_records
             ]
-            if self._propagation.is_in_transit(right) and self._delivery.tally.first_violation is None:
+            if self._propagation.is_in_transit(right) and self.delivery.tally.first_violation is None:
+                skipped_rights[right] = None
                 continue
             if len({record.filing for record in records}) > 1:
                 continue  # two ledgers have filed different rights under one name
@@ -101,6 +104,12 @@ class SameRecordGuarantee:
                 offices = tuple(record.office for record in records)
                 evidence = tuple((end, record) for record in records)
                 self.tally.record_violation(end, "same-record.differ", offices, evidence, **facts)
+
+        if skipped_rights:
+            self.tally.omission = observation_sentence("same-record.in-transit", count=len(skipped_rights))
+            if self.delivery.tally.coverage_gap:  # a packet is overdue
+                self.tally.coverage_gap = self.tally.omission
+                self.tally.is_gap_excused = True
 
     def _find_differences(self, right: str, link: LedgerLink, records: list[RecordShown]) -> list[str]:
         """List the categories of items, among those that the link shares, in which the two ledgers differ."""

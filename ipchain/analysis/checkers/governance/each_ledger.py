@@ -81,7 +81,7 @@ class _EntryView:
     def _leave(self, office: OfficeId) -> Iterator[Event]:
         if office not in self._absent_offices:
             self._absent_offices.add(office)
-            yield OfficeStopped(office, 0)
+            yield OfficeStopped(office, 0, "refounding")
 
 
 def select_ledger_events(records: Sequence[TimedEvent], step: str) -> list[TimedEvent]:
@@ -160,6 +160,7 @@ class PerLedgerGuarantee:
             if ledger_tally.coverage_gap:
                 tally.is_gap_excused = ledger_tally.is_gap_excused and (tally.is_gap_excused or not tally.coverage_gap)
             tally.untested_reason = ledger_tally.untested_reason or tally.untested_reason
+            tally.omission = ledger_tally.omission or tally.omission
             tally.coverage_gap = ledger_tally.coverage_gap or tally.coverage_gap
 
         if self._subject != "losses":

@@ -59,3 +59,14 @@ def _is_only_degraded(conditions: Conditions) -> bool:
 def is_excused(since: Micros, until: Micros, excuses: Sequence[Window]) -> bool:
     """Return whether the excuses cover most of the wait."""
     return 2 * measure_overlap(since, until, excuses) > until - since
+
+
+def find_unexcused_wait(since: Micros, until: Micros, bound_us: Micros, excuses: Sequence[Window]) -> Micros | None:
+    """Find the start of a whole bound in this window that is not excused. The bound begins anew after an excuse."""
+    latest_start = until - bound_us
+    if since > latest_start:
+        return None
+    for start in (since, *(end for _, end in excuses if since < end <= latest_start)):
+        if not is_excused(start, start + bound_us, excuses):
+            return start
+    return None

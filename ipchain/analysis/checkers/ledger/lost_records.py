@@ -5,9 +5,6 @@ from typing import Final
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.foundation.trace import Event, FaultBegan, OfficeStarted, StoreOpened
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import DiskFault
-
-_LOSSLESS_DISK_FAULTS: Final = frozenset({"slow", "failing", "stalled", "write-error"})
 
 
 class LostRecords:
@@ -16,11 +13,7 @@ class LostRecords:
     watches: Final[tuple[type[Event], ...]] = (FaultBegan, StoreOpened, OfficeStarted)
 
     def __init__(self, scenario: Scenario) -> None:
-        self._damaging_faults = {
-            fault.id
-            for fault in scenario.faults
-            if isinstance(fault.what, DiskFault) and fault.what.how not in _LOSSLESS_DISK_FAULTS
-        }
+        self._damaging_faults = {fault.id for fault in scenario.faults if fault.may_lose_records}
         self._damaged: set[OfficeId] = set()
         self._lost_at: dict[OfficeId, Micros] = {}
 

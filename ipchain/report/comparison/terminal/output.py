@@ -13,7 +13,7 @@ from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.comparison.terminal.answers import format_findings
 from ipchain.report.comparison.terminal.checks import format_passed_limits, format_unmet_checks
 from ipchain.report.comparison.terminal.view import ComparisonView
-from ipchain.report.comparison.wording import format_verdict_label
+from ipchain.report.comparison.wording import describe_untested_invariants, format_verdict_label
 from ipchain.report.document.blocks import Block, HangingLine, StyledText, TerminalColumn, TerminalTable
 from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
@@ -129,9 +129,12 @@ def format_disclaimer(view: ComparisonView) -> Iterator[Block]:
     yield HangingLine("  ", StyledText(text, "faint"))
 
 
-def format_early_end(view: ComparisonView) -> Iterator[Block]:
-    """Yield why the comparison ended early, and how many runs are missing."""
+def format_omissions(view: ComparisonView) -> Iterator[Block]:
+    """Yield what the verdict leaves out: the invariants that gave up, and the runs that are missing, and why."""
     summary = view.summary
+    if untested := describe_untested_invariants(summary, view.words.language):
+        yield HangingLine("  ", StyledText(untested, "doubt"))
+
     sentences = []
     if summary.ended in _EARLY_END_KEYS:
         sentences.append(view.words.say(_EARLY_END_KEYS[summary.ended]))
