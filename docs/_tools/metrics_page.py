@@ -143,6 +143,7 @@ The ledger, or one office (`at_office`), is down in these periods:
   Under Raft, idle time without a leader counts too.
 - **No progress:** requests wait inside the quorum, and none is committed for `measure.deadline`.
   Under a fault that disturbs the quorum, such as loss, the ordinary latency of the settings is enough.
+  An office that the quorum can spare is not down for being far away: its `latency` faults lengthen both limits.
 
 A wait at an office with a fault of its own counts for the ledger if it leads, or if the quorum cannot spare it.
 Otherwise it counts only in a failover or beyond `measure.deadline`, while the office is in the

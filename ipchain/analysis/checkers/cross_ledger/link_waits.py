@@ -26,8 +26,9 @@ from ipchain.foundation.trace import (
     ProofRefused,
 )
 from ipchain.governance.link_changes import parse_link_change
+from ipchain.scenario.completing.guarantees import has_refounding
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.faults import Fault, KeyFault, RelayFault
+from ipchain.scenario.sections.faults import Byzantine, Fault, KeyFault, RelayFault
 from ipchain.scenario.sections.ledgers import HEARTBEATS_PER_TIMEOUT, LedgerLink, estimate_block_time_us
 
 
@@ -42,9 +43,20 @@ class MissedDeadline(NamedTuple):
 class _OwedPeriod(NamedTuple):
     since: Micros
     until: Micros
-    allowed_us: Micros
+    wait_us: Micros
     outside_count: int
+    relay_delay_us: Micros
     excuses: Sequence[Window]
+
+    @property
+    def allowed_us(self) -> Micros:
+        """How long a packet and its acknowledgement may take."""
+        return self.wait_us * (1 + self.outside_count) + 2 * self.relay_delay_us
+
+    @property
+    def heartbeat_us(self) -> Micros:
+        """How long a heartbeat and its reply may take once the link works, so that it needs no time to recover."""
+        return self.wait_us * (2 + self.outside_count) // 4 + 2 * self.relay_delay_us
 
 
 class _Relaying(NamedTuple):
@@ -52,6 +64,16 @@ class _Relaying(NamedTuple):
 
     since: Micros
     delay_us: Micros | None
+
+
+def _may_equivocate(scenario: Scenario) -> bool:
+    """Return whether anything in the scenario can give a ledger two histories. If not, a link has no reason to stop."""
+    has_false_signer = any(isinstance(fault.what, Byzantine | KeyFault) for fault in scenario.faults)
+    has_lying_relayer = any(
+        isinstance(fault.what, RelayFault) and fault.what.how == "lying" for fault in scenario.faults
+    )
+    may_forget = any(fault.may_lose_records for fault in scenario.faults) or has_refounding(scenario)
+    return has_false_signer or has_lying_relayer or may_forget or bool(scenario.plugins)
 
 
 class LinkWaits:
@@ -78,6 +100,7 @@ class LinkWaits:
         self._quiet_since: dict[str, Micros | None] = dict.fromkeys(self._links, 0)
         """By link: since when no fault has disturbed it or its ledgers; None while one does."""
         self._relaying = dict.fromkeys(self._links, _Relaying(0, 0))
+        self._may_equivocate = _may_equivocate(scenario)
         self._stopped: set[tuple[str, str]] = set()
         self._last_contact = dict.fromkeys(ends, 0)
         """By link and ledger: the latest ledger time of the peer that this ledger is known to have heard of."""
@@ -96,7 +119,7 @@ class LinkWaits:
         if type(event) is not OnLedger:
             return True
         if type(event.seen) is ProofRefused:
-            return event.seen.reason == "two-stories"  # equivocation stops the link
+            return event.seen.reason == "two-stories" and self._may_equivocate  # which stops the link
         return isinstance(event.seen, MembersListed | MembersBelieved | DecisionEnacted)
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -210,8 +233,7 @@ class LinkWaits:
             # The offices send in turn, and those outside the core may lose their heartbeats.
             turns_us = (1 + period.outside_count) * link.heard_within_us // HEARTBEATS_PER_TIMEOUT
             sent_at = clock.from_ledger_time(max(owed_since, last_contact) + turns_us)
-            # A link that has worked in this period needs no time to recover.
-            needed_us = period.allowed_us // 2 if owed_since <= last_contact else period.allowed_us
+            needed_us = period.heartbeat_us if owed_since <= last_contact else period.allowed_us
             is_excused = measure_overlap(clock.from_ledger_time(last_contact), asleep_at, period.excuses) > 0
             if sent_at + needed_us <= asleep_at <= period.until and not is_excused:
                 return asleep_at
@@ -235,9 +257,8 @@ class LinkWaits:
             until = min(first.until, second.until)
             if since < until:
                 outside_count = first.outside_count + second.outside_count
-                allowed_us = wait_us * (1 + outside_count) + 2 * delay_us
                 excuses = merge_windows((*first.excuses, *second.excuses))
-                yield _OwedPeriod(since, until, allowed_us, outside_count, excuses)
+                yield _OwedPeriod(since, until, wait_us, outside_count, delay_us, excuses)
 
     def _can_sign(self, link: LedgerLink, sender: str, offices: Offices) -> bool:
         """Return whether these offices can sign for the sender, and each handover that the receiver still lacks."""
