@@ -53,11 +53,9 @@ def run(keys, bug=None):
 
 
 def find(result, check):
-    """Find the verdict on an invariant, whether it is built in or named under `expect`."""
-    ids = {
-        expectation.id for expectation in result.scenario.expect if getattr(expectation.check, "guarantee", "") == check
-    }
-    return next(verdict for verdict in result.verdicts if verdict.id in {check, *ids})
+    """Find the verdict on an invariant. If it is not built in, it is the scenario's only expectation."""
+    verdicts = {verdict.id: verdict for verdict in result.verdicts}
+    return verdicts[check] if check in verdicts else verdicts["check-1"]
 
 
 def assert_caught(keys, bug, check):
