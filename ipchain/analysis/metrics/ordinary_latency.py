@@ -52,7 +52,8 @@ def estimate_ordinary_latency(scenario: Scenario) -> Micros:
 def estimate_added_latency(scenario: Scenario, fault: Slow) -> Micros:
     """Estimate how much longer a request takes at an office whose messages this fault delays."""
     route_us = max(compute_route_delays(scenario).values(), default=0)
-    return _count_message_delays(scenario) * (fault.plus_us + int(route_us * max(0, fault.times - 1)))
+    stretch_us = max(0, int(route_us * fault.times) - route_us)
+    return _count_message_delays(scenario) * (fault.plus_us + stretch_us)
 
 
 def _count_message_delays(scenario: Scenario) -> int:

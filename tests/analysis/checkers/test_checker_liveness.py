@@ -122,8 +122,8 @@ def test_younger_requests_do_not_excuse_passing_over_the_oldest():
     assert judged(*cut(last=None), *records).first_violation.at == 230 * SECOND
 
 
-def test_a_stopped_office_need_not_catch_up_and_a_halted_one_should_have():
-    assert judged(*cut(), (210, OfficeStopped("AU", 0))).first_violation is None
+def test_an_office_that_stops_without_a_fault_or_halts_should_have_caught_up():
+    assert judged(*cut(), (210, OfficeStopped("AU", 0))).first_violation.offices == ("AU",)
     halted = judged(*cut(), (210, OfficeHalted("AU", "fork")), (230, block("AU", 2)))
     assert "halted at" in halted.first_violation.observed
 
