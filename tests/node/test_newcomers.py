@@ -70,6 +70,14 @@ def rotate(office, role):
     return SignedKeyChange(change, by_old=by_old, by_new=by_new)
 
 
+def replace_store(office):
+    role = KeyRole.CONSENSUS
+    change = RotateKey(office, role, key(office, 0, role), key(office, 1, role))
+    by_new = sign_key_change(change, NETWORK, office, secret(office, role, 1))
+    by_recovery = sign_key_change(change, NETWORK, office, secret(office, KeyRole.RECOVERY))
+    return SignedKeyChange(change, by_new=by_new, by_recovery=by_recovery)
+
+
 def revoke(office, signers):
     change = RevokeKey(office, KeyRole.CONSENSUS, key(office, 0, KeyRole.CONSENSUS), None)
     signatures = {signer: sign_key_change(change, NETWORK, signer, secret(signer)) for signer in signers}
@@ -257,6 +265,27 @@ def test_a_newcomer_does_not_count_for_an_earlier_revocation():
     assert grown.get_public_key("LT", KeyRole.CONSENSUS) is None
 
 
+@pytest.mark.parametrize(
+    ("consensus", "founders", "lost"),
+    [("raft", FOUNDERS, ("EM", "IT")), ("pbft", (*FOUNDERS, "LT"), FOUNDERS), ("raft", ("EM",), ("EM", "PT"))],
+)
+def test_candidates_do_not_hide_that_a_quorum_has_lost_its_stores(consensus, founders, lost):
+    file = add(found(founders, consensus), "PT", "EE", "AU")
+    first, *others = changes = list(map(replace_store, lost))
+
+    with pytest.raises(UsageError, match="would all get new stores"):
+        renew_consortium(file, changes, 5)
+    renewed_once = renew_consortium(file, [first], 0)
+    with pytest.raises(UsageError, match="a new first block"):
+        renew_consortium(renewed_once, others, 0)
+
+
+def test_one_renewal_replaces_the_stores_of_a_founder_and_a_candidate(founding):
+    renewed = renew_consortium(add(founding, "EE"), [replace_store("EM"), replace_store("EE")], 5)
+
+    assert [renewed.find_store_height(office) for office in ("EM", "EE")] == [5, 5]
+
+
 # ---- adding to the file --------------------------------------------------------------------------
 
 
@@ -264,6 +293,7 @@ def test_a_newcomer_does_not_count_for_an_earlier_revocation():
     ("card", "replaces", "cause"),
     [
         (replace(build_card("PT"), network="other"), False, "of the network 'other'"),
+        (build_card("EM"), False, "EM has been in the file since the founding"),
         (build_card("EM", 5), True, "node rotate"),
         (build_card("EE", 5), False, "--force"),
         (build_card("AU", 5), True, "node rotate"),
@@ -312,7 +342,8 @@ def test_the_command_can_be_repeated_and_drops_no_newcomer(founding, tmp_path):
         return ipchain("consortium", "add", "first.yaml", f"{office}/public-keys.yaml", *options, cwd=tmp_path)
 
     assert [run(office, "--out", "second.yaml").code for office in ("NO", "NO", "PT")] == [0, 0, 2]
-    assert [run(office).code for office in ("NO", "NO", "PT")] == [0, 0, 0]
+    results = [run(office) for office in ("NO", "NO", "PT")]
+    assert [(result.code, "already has NO" in result.out) for result in results] == [(0, False), (0, True), (0, False)]
     shutil.rmtree(tmp_path / "NO")
     card = make_keys(tmp_path / "NO", NETWORK, "NO", None)
     assert [run("NO").code, run("NO", "--force").code] == [2, 0]
