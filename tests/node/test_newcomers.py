@@ -4,12 +4,14 @@ import shutil
 from collections import Counter
 from dataclasses import replace
 from datetime import date
+from unittest.mock import Mock
 
 import pytest
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Commit, Persist
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.names import MINUTE
 from ipchain.foundation.trace import AdmissionRefused, EntryExecuted
 from ipchain.governance.motions import AdmitOffice, Ballot, ExpelOffice, Motion, Upgrade
 from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedKeyChange, sign_key_change
@@ -17,7 +19,7 @@ from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Ed25519Signer
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
-from ipchain.ledger.block import Batch
+from ipchain.ledger.block import GENESIS, Batch
 from ipchain.ledger.transaction import Transaction, sign
 from ipchain.node.config import configure_for_deployment
 from ipchain.node.keys import build_consortium, make_keys, read_consortium, renew_consortium, write_consortium
@@ -26,8 +28,11 @@ from ipchain.node.keys.consortium import add_office, format_consortium, parse_co
 from ipchain.node.keys.event_keys import EventKeys
 from ipchain.node.local_network.folder import BrokerPlacement, list_local_offices, set_up_network
 from ipchain.node.local_network.state import write_state
+from ipchain.node.log import Log
 from ipchain.node.newcomers import build_admission, build_own_config
+from ipchain.node.peer_checks import PeerChecks
 from ipchain.node.renewals import check_renewals
+from ipchain.node.wire.node_messages import PeerReport
 from ipchain.office.messages import BlockRecord, Relay
 from ipchain.office.office import Office
 from ipchain.office.state import encode_request
@@ -210,6 +215,37 @@ def test_a_candidate_neither_files_nor_relays_until_it_is_admitted(founding):
     candidate.office.submit(7, DAY, "1", filing())
     member.office.receive(7, "EE", Relay((entry,)))
     assert [replica.core.context.pending.oldest_since() for replica in (candidate, member)] == [7, 7]
+
+
+def report_to(replica, peer, report):
+    checks = PeerChecks(replica.config.me, replica.office, Mock(), lambda: 0, Log(replica.config.me, lambda _: None))
+    checks.receive(peer, report)
+    return checks
+
+
+@pytest.mark.parametrize(
+    ("report", "cause"),
+    [(PeerReport(5 * MINUTE, 0, GENESIS, 1), "its clock"), (PeerReport(0, 1, bytes(range(32)), 1), "its state")],
+    ids=["clock", "state"],
+)
+def test_a_candidate_that_disagrees_does_not_stop_a_sole_founder(report, cause):
+    founder, candidate = (Replica(add(found(("EM",)), "EE"), office) for office in ("EM", "EE"))
+    for replica in (founder, candidate):
+        replica.commit(("EM", filing()))
+
+    checks = report_to(founder, "EE", report)
+    assert (checks.problem, checks.is_clock_confirmed, checks.accepts("EE")) == ("", True, False)
+    assert report_to(candidate, "EM", report).problem.startswith(cause)
+
+    founder.admit("EE", ["EM"])
+    assert report_to(founder, "EE", report).problem.startswith(cause)
+
+
+def test_a_candidate_does_not_confirm_a_members_clock(founding):
+    member = Replica(add(founding, "EE"))
+    report = PeerReport(0, 0, GENESIS, 1)
+
+    assert [report_to(member, peer, report).is_clock_confirmed for peer in ("EE", "IT")] == [False, True]
 
 
 def test_an_older_edition_cannot_read_the_motion_and_a_later_law_reaches_the_newcomer():
