@@ -50,6 +50,9 @@ def test_a_grown_network_is_restored_from_one_backup(backed_up, tmp_path):
         assert "restart every office" in growing.run(f"node propose EM admit PT --card {card}", 1).stdout
         growing.restart_in_turn(["EM"])
         growing.start_candidate("PT")
+        home = "network/offices/PT"
+        rotate = f"node rotate PT event --consortium {file} --keys {home}/keys --at-window {home}/data --test-keys"
+        assert "not admitted yet" in growing.run(rotate, 4).stderr
         assert "--card" in growing.run("node propose EM admit PT", 1).stdout
         assert "admit PT" in growing.run(f"node propose EM expel PT --card {card}", 2).stderr
         growing.hold_vote("admit PT", ["EM"], f"--card {card}")
