@@ -76,6 +76,10 @@ OWING_LINKS = {
     "no-fault-heard-within": {"links": [BRIDGE | {"heard_within": "1 min"}]},
     "heard-within-beside-crash": {"links": [BRIDGE | {"heard_within": "2 min"}], "faults": [SPARE_DOWN]},
     "slow-relayers": {"faults": [{"at": "20 s", "relay": {"link": "bridge", "what": "slow"}}]},
+    "last-of-many-relayers": {
+        "links": [BRIDGE | {"relayers": 16, "heard_within": "3 min"}],
+        "faults": [{"at": "1 s", "relay": {"link": "bridge", "what": "silent", "relayers": 15}}],
+    },
     "flapping-spare": {"faults": [{"at": f"{at} s", "for": "20 s", "crash": "KR"} for at in range(10, 290, 40)]},
 }
 
@@ -121,6 +125,10 @@ EXCUSED_LINKS = {
     "relayers-down": {"faults": [RELAYERS_DOWN]},
     "no-quorum": {"faults": [{"at": "20 s", "crash": ["KR", "CN"]}]},
     "too-few-signers": {"links": [BRIDGE | {"signatures": 3}], "faults": [{"at": "20 s", "crash": "GB"}]},
+    "asleep-before-the-last-relayer": {
+        "links": [BRIDGE | {"relayers": 16, "heard_within": "1 min"}],
+        "faults": [{"at": "1 s", "relay": {"link": "bridge", "what": "silent", "relayers": 15}}],
+    },
     "asleep-after-outage": {
         "links": [BRIDGE | {"heard_within": "1 min"}],
         "faults": [RELAYERS_DOWN | {"for": "70 s"}],

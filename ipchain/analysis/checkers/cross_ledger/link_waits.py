@@ -2,7 +2,7 @@
 
 A link owes delivery while it has not stopped, one relayer delivers, and both ledgers have no fault or a core that can
 sign. It may take a minute plus ten blocks. Each office outside the cores adds one such wait, because a relayer may try
-it first, and slow relayers add their delay in both directions.
+it first. Slow relayers add their delay in both directions, and so does one that waits its turn behind faulty ones.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -27,7 +27,9 @@ from ipchain.foundation.trace import (
 )
 from ipchain.governance.link_changes import parse_link_change
 from ipchain.scenario.completing.guarantees import has_refounding
+from ipchain.scenario.link_times import compute_relayer_waits
 from ipchain.scenario.model import Scenario
+from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.sections.faults import Byzantine, Fault, KeyFault, RelayFault
 from ipchain.scenario.sections.ledgers import HEARTBEATS_PER_TIMEOUT, LedgerLink, estimate_block_time_us
 
@@ -76,6 +78,20 @@ def _may_equivocate(scenario: Scenario) -> bool:
     return has_false_signer or has_lying_relayer or may_forget or bool(scenario.plugins)
 
 
+def _estimate_takeover(scenario: Scenario, link: LedgerLink) -> Micros:
+    """Estimate how long the first relayer that never has a fault of its own waits for those before it."""
+    faults = (fault.what for fault in scenario.faults if isinstance(fault.what, RelayFault))
+    counts = [fault.relayers or 0 for fault in faults if fault.link == link.id and _spares_last_relayer(fault, link)]
+    if not counts:
+        return 0
+    parts = (part for part in split_by_ledger(scenario) if part.ledger in link.between)
+    return max(counts) * max(compute_relayer_waits(part).stagger_us for part in parts)
+
+
+def _spares_last_relayer(fault: RelayFault, link: LedgerLink) -> bool:
+    return fault.relayers not in {None, link.relayers}
+
+
 class LinkWaits:
     """Follows the faults, signers and contacts of all links. Ask about the open waits before each change."""
 
@@ -92,6 +108,7 @@ class LinkWaits:
             link.id: MINUTE + 10 * max(block_us[name] for name in link.between) for link in scenario.links
         }
         """By link: the allowed wait without a fault."""
+        self._takeover_us = {link.id: _estimate_takeover(scenario, link) for link in scenario.links}
         self.cores: Mapping[str, LedgerCores] = {}
         """By ledger. Without them, a link owes delivery only while its ledgers have no fault."""
 
@@ -186,11 +203,7 @@ class LinkWaits:
         delay_us = 0
         for fault in self._active_faults.values():
             relay = fault.what
-            if (
-                not isinstance(relay, RelayFault)
-                or relay.link != link.id
-                or relay.relayers not in {None, link.relayers}
-            ):
+            if not isinstance(relay, RelayFault) or relay.link != link.id or _spares_last_relayer(relay, link):
                 continue
             if relay.how == "slow":
                 delay_us += relay.delay_us
@@ -205,9 +218,10 @@ class LinkWaits:
         clock = self._clock
         sleep_time = self._find_last_contact(link) + link.heard_within_us
         if (quiet_since := self._quiet_since[link.id]) is not None:
-            deadline = max(clock.to_ledger_time(quiet_since), due_time) + self.allowed_us[link.id]
+            allowed_us = self.allowed_us[link.id] + 2 * self._takeover_us[link.id]
+            deadline = max(clock.to_ledger_time(quiet_since), due_time) + allowed_us
             if deadline < clock.to_ledger_time(now) and not (link.heard_within_us and sleep_time < deadline):
-                return MissedDeadline(clock.from_ledger_time(deadline), self.allowed_us[link.id], is_under_fault=False)
+                return MissedDeadline(clock.from_ledger_time(deadline), allowed_us, is_under_fault=False)
 
         deadlines = []
         awake_until = min(now - 1, clock.from_ledger_time(sleep_time)) if link.heard_within_us else now - 1
@@ -247,6 +261,7 @@ class LinkWaits:
         relayed_since, delay_us = self._relaying[link.id]
         if delay_us is None or not self.cores:
             return
+        delay_us += self._takeover_us[link.id]
         for ledger in link.between:
             if (link.id, ledger) not in self._periods:
                 self._periods[link.id, ledger] = self.cores[ledger].list_periods(partial(self._can_sign, link, ledger))
