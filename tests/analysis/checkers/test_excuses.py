@@ -13,6 +13,7 @@ from ipchain.simulator.linked_ledgers import world as ecosystem
 from ipchain.simulator.virtual.world import SimulatedWorld
 from tests.campaigns import lasting_faults
 from tests.support.checkers.standstills import hang_restart, quarantine_sound_store, stop_ledger, stop_link
+from tests.support.plugins.own_code import EXAMPLE
 
 pytestmark = pytest.mark.slow
 
@@ -196,6 +197,13 @@ def test_a_plain_crash_does_not_run_the_restart_protocol():
 def test_an_office_that_too_few_peers_can_answer_owes_nothing():
     faults = [CRASH_AFTER_WRITE, {"at": "25 s", "partition": {"isolate": "JP"}}]
     assert find(run(LOADED | {"faults": faults}), LIVENESS).finding.name == "HOLDS"
+
+
+def test_an_office_owes_nothing_while_a_peer_that_its_plugin_must_ask_is_down(monkeypatch):
+    monkeypatch.chdir(EXAMPLE)
+    keys = LOADED | {"offices": ["EM", "GB", "JP"], "consensus": "my_protocol.py:PrimaryBackup"}
+    keys["faults"] = [CRASH_AFTER_WRITE, {"at": "25 s", "crash": "GB"}]
+    assert ipchain.run(ipchain.load(keys, allow_code=True), keep_messages=False).ok
 
 
 def test_an_overdue_office_outside_the_core_is_not_tested():
