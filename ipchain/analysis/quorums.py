@@ -40,6 +40,14 @@ def compute_quorum(model: str, total_power: int) -> int:
             return MODELS[model].quorum(total_power)
 
 
+def count_restart_peers(consensus: Consensus, office_count: int) -> int:
+    """Count the peers that suffice for a restart: a majority with the office, or more for a plugin's small quorum."""
+    peer_count = office_count // 2
+    if isinstance(consensus.settings, PluginSettings):
+        return max(peer_count, MODELS[consensus.model].restart_quorum(office_count))
+    return peer_count
+
+
 def _compute_byzantine_bound(model: str, total_power: int) -> int | None:
     """Compute the most voting power that may be Byzantine. Return None if the protocol trusts every office."""
     if model in {"hub", "raft", "authority"}:
