@@ -157,9 +157,9 @@ class Problem:
     advice: tuple[str, ...] = ()
     wide: bool = False
     edits: tuple[Edit, ...] = ()
-    """The changes that remove the problem. `ipchain check --fix` applies those of advice.
+    """The changes that remove the problem. `ipchain check --fix` applies them.
 
-    Those of an error are a guess, so they are only shown, as the corrected line. The loader tries them first.
+    Those of an error are a guess, so no run uses them. The loader tries them before it shows the corrected line.
     """
     refusing_mode: str = field(default="", compare=False, repr=False)
     """The mode, such as `dated`, that refuses what would be valid without it. Empty for a mistake."""

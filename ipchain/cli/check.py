@@ -3,6 +3,7 @@
 import os
 import sys
 from collections.abc import Sequence
+from difflib import unified_diff
 from pathlib import Path
 from typing import Annotated
 
@@ -24,11 +25,12 @@ from ipchain.scenario.checking.left_out import describe_law_simplifications
 from ipchain.scenario.checking.warning_codes import fails_strict
 from ipchain.scenario.describing.explain import describe_date_jumps, describe_votes
 from ipchain.scenario.describing.law_changes import describe_law_changes
-from ipchain.scenario.files import NEEDS_SUFFIX, SUFFIX, find_scenario, is_needs_file
+from ipchain.scenario.files import NEEDS_SUFFIX, SUFFIX, ScenarioSource, find_scenario, is_needs_file
 from ipchain.scenario.loader import examine, load_all_cells
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import describe_tolerance_by_ledger
-from ipchain.scenario.reading.repair import rewrite_with_fixes
+from ipchain.scenario.reading.repair import list_correctable_errors, rewrite_with_corrections, rewrite_with_fixes
+from ipchain.scenario.reading.verification import apply_edits
 from ipchain.scenario.sections.comparison import describe_comparison
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.visible_text import escape_controls
@@ -40,7 +42,7 @@ def check(
         str, Parameter(help="Files (*.ipchain.yaml, *.needs.yaml), folders, or names of shipped scenarios.")
     ],
     strict: Annotated[bool, flag("--strict", help="Treat most warnings as errors.")] = False,
-    fix: Annotated[bool, flag("--fix", help="Rewrite the files as they were understood; comments stay.")] = False,
+    fix: Annotated[bool, flag("--fix", help="Write the proposed corrections into the files; comments stay.")] = False,
     allow_large: AllowLarge = False,
     form: Annotated[ProblemFormat | None, flag("--format", help="The format of the messages.")] = None,
     output: OutputOptions = DEFAULT_OUTPUT,
@@ -55,10 +57,10 @@ def check(
     valid_files: list[tuple[str, Scenario | FileOutline]] = []
     for name in names:
         content, file_problems = _examine_file(name, allow_large=allow_large)
-        if fix and _fix_file(name, file_problems):
-            if not output.quiet:
-                _print_fixes(name, file_problems)
-            content, file_problems = _examine_file(name, allow_large=allow_large)
+        # Errors are corrected in a text with plain spellings, and their corrections may uncover further spellings.
+        for apply_fixes in (_fix_spellings, _correct_errors, _fix_spellings) if fix else ():
+            if apply_fixes(name, file_problems, is_quiet=output.quiet):
+                content, file_problems = _examine_file(name, allow_large=allow_large)
         problems += file_problems
         if content is not None:
             valid_files.append((name, content))
@@ -108,14 +110,39 @@ def _examine_file(name: str, *, allow_large: bool) -> tuple[Scenario | FileOutli
     return NEEDS_FILES.load().examine(file) if is_needs_file(file) else examine(file, allow_large=allow_large)
 
 
-def _fix_file(name: str, problems: Sequence[Problem]) -> bool:
-    """Rewrite a file with its problems fixed, keeping its permissions. Return whether it changed.
+def _fix_spellings(name: str, problems: Sequence[Problem], *, is_quiet: bool) -> bool:
+    """Rewrite a file as it was understood. Return whether it changed."""
+    file = find_scenario(name)
+    if not _replace_file(file, rewrite_with_fixes(file.raw, file.path, problems)):
+        return False
+    for problem in () if is_quiet else problems:
+        is_fixable = (problem.code == SPELLING_CODE and bool(problem.edits)) or problem.code == "E109"
+        if problem.file == file.path and is_fixable:
+            print(escape_controls(f"{problem.place}  fixed  {problem.message}"), file=sys.stderr)
+    return True
+
+
+def _correct_errors(name: str, problems: Sequence[Problem], *, is_quiet: bool) -> bool:
+    """Write the corrections of a scenario's errors, and print the changed lines. Return whether the file changed."""
+    file = find_scenario(name)
+    errors = [] if is_needs_file(file) else list_correctable_errors(file.raw, file.path, problems)
+    if not _replace_file(file, rewrite_with_corrections(file.raw, errors)):
+        return False
+    for error in () if is_quiet else errors:
+        print(escape_controls(f"{error.place}  fixed  {error.message}"), file=sys.stderr)
+    source = errors[0].edits[0].spot.source
+    corrected_lines = apply_edits(source, (edit for error in errors for edit in error.edits)).split("\n")[:-1]
+    for line in () if is_quiet else list(unified_diff(source.lines, corrected_lines, n=0, lineterm=""))[2:]:
+        print(escape_controls(f"  {line}"), file=sys.stderr)
+    return True
+
+
+def _replace_file(file: ScenarioSource, fixed: bytes) -> bool:
+    """Replace the content of a file, keeping its permissions. Return whether it changed.
 
     A shipped scenario has no path, and is never changed.
     """
-    file = find_scenario(name)
     path = Path(file.path)
-    fixed = rewrite_with_fixes(file.raw, file.path, problems)
     if fixed == file.raw or not path.is_file():
         return False
 
@@ -124,14 +151,6 @@ def _fix_file(name: str, problems: Sequence[Problem]) -> bool:
     )
     write_files({output: fixed}, force=False)
     return True
-
-
-def _print_fixes(name: str, problems: Sequence[Problem]) -> None:
-    path = find_scenario(name).path
-    for problem in problems:
-        is_fixable = (problem.code == SPELLING_CODE and bool(problem.edits)) or problem.code == "E109"
-        if problem.file == path and is_fixable:
-            print(escape_controls(f"{problem.place}  fixed  {problem.message}"), file=sys.stderr)
 
 
 def describe_fault_tolerance(scenario: Scenario) -> str:

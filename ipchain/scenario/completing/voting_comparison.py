@@ -1,6 +1,6 @@
 """Completes a comparison of constitutions: the voting power at the end, and no more seeds than can differ."""
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from dataclasses import replace
 
 from msgspec import structs
@@ -8,13 +8,16 @@ from msgspec import structs
 from ipchain.scenario.completing.fixed_ballots import follows_from_fixed_ballots
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.sections.comparison import FEW_SEEDS, Compared
+from ipchain.scenario.sections.comparison import DEFAULT_METRICS, FEW_SEEDS, Compared
 from ipchain.scenario.sections.metric_words import ALL_METRICS, AMENDED_POWER
 from ipchain.scenario.sections.steps import Propose, Refound, Withdraw
 
 
-def complete_voting_comparison(scenario: Scenario, cells: Sequence[Scenario], *, has_seeds: bool) -> Scenario:
-    """Add the power at the end if a step can change the constitution, and choose the default seeds."""
+def complete_voting_comparison(scenario: Scenario, cells: Sequence[Scenario], *, written_keys: Container[str]) -> Scenario:
+    """Add the power at the end if a step can change the constitution, and choose the default seeds.
+
+    `written_keys` are those of the file's `compare`.
+    """
     plan = scenario.compare
     if plan is None:
         return scenario
@@ -34,6 +37,11 @@ def complete_voting_comparison(scenario: Scenario, cells: Sequence[Scenario], *,
                 metrics.append(structs.replace(metric, metric=AMENDED_POWER[metric.metric]))
         plan = structs.replace(plan, figures=tuple(dict.fromkeys(metrics)))
 
-    if not has_seeds and follows_from_fixed_ballots(scenario, cells):
+    # The default metrics are still reported, but a file that asks for something else needs no seeds for them.
+    requested_metrics = plan.figures
+    if scenario.ask and "metrics" not in written_keys and not plan.plots:
+        requested_metrics = tuple(metric for metric in plan.figures if metric.metric not in DEFAULT_METRICS)
+    requested = replace(scenario, compare=structs.replace(plan, figures=requested_metrics))
+    if "seeds" not in written_keys and follows_from_fixed_ballots(requested, cells):
         plan = structs.replace(plan, seeds=FEW_SEEDS)
     return replace(scenario, compare=plan)

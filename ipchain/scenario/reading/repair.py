@@ -14,6 +14,7 @@ from ipchain.scenario.reading.bare_dates import read_as_jumps
 from ipchain.scenario.reading.corrections import apply_corrections
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import read_typed_values
+from ipchain.scenario.reading.verification import apply_edits
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.guard import detect_encoding
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, parse_scenario_tree
@@ -222,6 +223,25 @@ def rewrite_with_fixes(raw: bytes, name: str, problems: Sequence[Problem]) -> by
     if tree is None or len(remaining_problems) > len(result.problems):
         return raw
     return fixed_bytes
+
+
+def list_correctable_errors(raw: bytes, name: str, problems: Sequence[Problem]) -> list[Problem]:
+    """List the errors whose corrections lie in this file. The loader has verified them together."""
+    tree, _ = parse_scenario_tree(raw, name, allow_large=True)
+    if tree is None:
+        return []
+    errors = (problem for problem in problems if problem.severity == "error" and problem.edits)
+    return [error for error in errors if all(edit.spot.source == tree.spot.source for edit in error.edits)]
+
+
+def rewrite_with_corrections(raw: bytes, errors: Sequence[Problem]) -> bytes:
+    """Rewrite a file with the corrections of its correctable errors. All lines get the line end of the first."""
+    edits = [edit for error in errors for edit in error.edits]
+    if not edits:
+        return raw
+    byte_order_mark, encoding = detect_encoding(raw)
+    line_end = "\r\n" if raw.decode(encoding).partition("\n")[0].endswith("\r") else "\n"
+    return byte_order_mark + apply_edits(edits[0].spot.source, edits).replace("\n", line_end).encode(encoding)
 
 
 def _apply_edits(lines: Sequence[str], problems: Iterable[Problem]) -> tuple[str, ...]:

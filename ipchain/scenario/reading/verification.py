@@ -1,6 +1,6 @@
 """Try the corrections of a file's errors before they are shown: apply the edits to the text, and load it again.
 
-A correction stays if its error is gone and it causes no error on the lines that it writes. Errors that the corrected
+A correction stays if its error is gone and no error is left on the lines that it writes. Errors that the corrected
 text has elsewhere were hidden by the first ones. They are reported too, so that one round of corrections is enough.
 """
 
@@ -41,6 +41,7 @@ def verify_corrections(
     errors = _withdraw_incomplete_guesses([problem for problem in problems if problem.severity == "error"])
     uncovered: list[Problem] = []
     for _ in range(MAX_TRIALS):
+        errors = _withdraw_edits_of_faulty_lines(errors)
         if not any(error.edits for error in errors):
             return in_order((*errors, *warnings))
 
@@ -76,6 +77,12 @@ def _withdraw_incomplete_guesses(errors: Sequence[Problem]) -> list[Problem]:
         elif guess is None or error.code not in _UNKNOWN_KEY_CODES:
             other_errors.append(error)
     return [*guesses.values(), *other_errors]
+
+
+def _withdraw_edits_of_faulty_lines(errors: Sequence[Problem]) -> list[Problem]:
+    """Withdraw each correction whose line would keep another error. Its suggestion stays."""
+    faulty_lines = {(error.spot.source, error.line) for error in errors if not error.edits}
+    return [replace(error, edits=()) if (error.spot.source, error.line) in faulty_lines else error for error in errors]
 
 
 class _Span(NamedTuple):
@@ -146,6 +153,11 @@ class _EditedText:
 
     def _to_offset(self, position: Position) -> int:
         return self._new_line_starts[position.line - 1] + position.column - 1
+
+
+def apply_edits(source: Source, edits: Iterable[Edit]) -> str:
+    """Return the text of a source with these edits, exactly as it is tried."""
+    return _EditedText(source, edits).text
 
 
 class _Trial:
