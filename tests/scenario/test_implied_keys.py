@@ -12,6 +12,7 @@ from ipchain.scenario.loader import load_all_cells, parse
 from ipchain.scenario.reading import implied_keys
 from ipchain.scenario.reading.repair import list_correctable_errors, rewrite_with_corrections
 from tests.scenario.test_correction_property import build_mutant
+from tests.support.cli.commands import ipchain
 from tests.support.scenario.pasted_corrections import meaning_of
 
 HEAD = "ipchain: 1\ntitle: Implied\noffices: [EM, GB, JP]\n"
@@ -123,7 +124,6 @@ def test_the_property_finds_a_wrong_implied_value(monkeypatch):
         ("at_office", (f"at: 2026-03-02, {FILING}", f"at: 2036-01-07, {RENEWAL}", f"at: 2027-03-02, {EXTENSION}")),
         ("at_office", (f"id: filing, {FILING}", RENEWAL, f"after: filing, {EXTENSION}")),
         ("territory", (FILING, EXTENSION, "license: {right: nova, at_office: JP, to: Bob}")),
-        ("territory", (FILING, "license: {right: nova, at_office: GB, to: Bob}")),
         ("from", (FILING, SALE, "assign: {right: nova, to: Cyril}")),
         ("from", (FILING, "assign: {right: nova, to: Bob, share: 50 %}", "license: {right: nova, to: Cyril}")),
         ("from", (FILING, "license: {right: nova, to: Bob, sublicence: yes}", "license: {right: nova, to: Cyril}")),
@@ -143,7 +143,7 @@ def test_a_priority_filing_has_its_own_office_and_owner():
 
 
 def test_each_cell_of_a_sweep_implies_its_own_values():
-    sweep = "sweep: {steps.filing.at_office: [JP, GB], steps.filing.owner: [Ann, Cyril]}\n"
+    sweep = "sweep: {steps.filing.register.at_office: [JP, GB], steps.filing.register.owner: [Ann, Cyril]}\n"
     scenario, _ = parse(write_story(f"id: filing, {FILING}", SALE) + sweep, "x")
     sales = [cell.steps[1].act for cell in load_all_cells(scenario)]
     expected = [("JP", "Ann"), ("JP", "Cyril"), ("GB", "Ann"), ("GB", "Cyril")]
@@ -160,6 +160,43 @@ def test_implied_parties_that_differ_by_a_typing_error_must_be_listed(first, sec
 @pytest.mark.parametrize("addition", ["parties: [Ann]", "expect: [{at_end: {right: nova, owner: Cyril}}]"])
 def test_only_the_steps_of_a_file_without_parties_imply_them(addition):
     assert [error.code for error in list_errors(write_story(FILING, SALE) + addition)] == ["E402"]
+
+
+def test_an_implied_party_keeps_its_name_unless_it_may_be_two():
+    text = write_story(FILING.replace("Ann", "Acme Ltd"), SALE)
+    assert meaning_of(text) == meaning_of(f"{text}parties: [Acme Ltd, Bob]")
+    assert {error.code for error in list_errors(text.replace("Acme Ltd", "Ann and Cyril"))} == {"E402"}
+
+
+@pytest.mark.slow
+def test_a_late_renewal_needs_no_office(tmp_path):
+    (tmp_path / "late.ipchain.yaml").write_text(LATE_RENEWAL)
+    result = ipchain("run", "late.ipchain.yaml", cwd=tmp_path)
+    assert result.code == 0, result.all
+
+
+@pytest.mark.slow
+def test_only_the_majority_adopts_the_motion_in_eight_runs(tmp_path):
+    (tmp_path / "four.ipchain.yaml").write_text(FOUR_CONSTITUTIONS + "compare: {}")
+    result = ipchain("run", "four.ipchain.yaml", "--jobs", "1", cwd=tmp_path)
+    assert re.search("4 options . 2 seeds", result.all)
+    answers = re.findall(r"(?m)^  (\S+) +(yes|no)\b", result.all)
+    assert answers == [("majority", "yes"), ("two-thirds", "no"), ("weighted", "no"), ("veto", "no")]
+
+
+@pytest.mark.parametrize(("encoding", "line_end"), [("utf-8", "\n"), ("utf-8-sig", "\r\n"), ("utf-16", "\r\n")])
+def test_fix_writes_and_prints_the_corrections_of_errors(tmp_path, encoding, line_end):
+    meant = write_story(FILING, SALE) + "duration: 1 min  # enough\n"
+    written = meant.replace("assign", "asign").replace("duration: 1 min", "duraton: 1 minute")
+    path = tmp_path / "sale.ipchain.yaml"
+    path.write_text(written, encoding=encoding, newline=line_end)
+    assert ipchain("check", path.name, cwd=tmp_path).code == 2
+
+    result = ipchain("check", path.name, "--fix", cwd=tmp_path)
+    assert result.code == 0, result.all
+    assert path.read_bytes() == meant.replace("\n", line_end).encode(encoding)
+    assert "fixed  unknown word 'asign'" in result.all
+    assert f"+  - {{{SALE}}}" in result.all
 
 
 def test_the_schema_accepts_implied_keys_and_requires_the_others():

@@ -13,7 +13,9 @@ from ipchain.scenario.sections.metric_words import ALL_METRICS, AMENDED_POWER
 from ipchain.scenario.sections.steps import Propose, Refound, Withdraw
 
 
-def complete_voting_comparison(scenario: Scenario, cells: Sequence[Scenario], *, written_keys: Container[str]) -> Scenario:
+def complete_voting_comparison(
+    scenario: Scenario, cells: Sequence[Scenario], *, written_keys: Container[str]
+) -> Scenario:
     """Add the power at the end if a step can change the constitution, and choose the default seeds.
 
     `written_keys` are those of the file's `compare`.

@@ -41,7 +41,6 @@ def verify_corrections(
     errors = _withdraw_incomplete_guesses([problem for problem in problems if problem.severity == "error"])
     uncovered: list[Problem] = []
     for _ in range(MAX_TRIALS):
-        errors = _withdraw_edits_of_faulty_lines(errors)
         if not any(error.edits for error in errors):
             return in_order((*errors, *warnings))
 
@@ -77,12 +76,6 @@ def _withdraw_incomplete_guesses(errors: Sequence[Problem]) -> list[Problem]:
         elif guess is None or error.code not in _UNKNOWN_KEY_CODES:
             other_errors.append(error)
     return [*guesses.values(), *other_errors]
-
-
-def _withdraw_edits_of_faulty_lines(errors: Sequence[Problem]) -> list[Problem]:
-    """Withdraw each correction whose line would keep another error. Its suggestion stays."""
-    faulty_lines = {(error.spot.source, error.line) for error in errors if not error.edits}
-    return [replace(error, edits=()) if (error.spot.source, error.line) in faulty_lines else error for error in errors]
 
 
 class _Span(NamedTuple):
@@ -188,11 +181,14 @@ class _Trial:
         for error in remaining:
             edited_text = self._edited_texts.get(_identify(error.spot.source))
             position = edited_text.map_back(error.spot) if edited_text else error.spot
-            if original := self._find_original(error, position, edited_text):
-                if original.edits:
-                    failures[original] = replace(original, edits=())
+            original = self._find_original(error, position, edited_text)
+            if original and original.edits:
+                failures[original] = replace(original, edits=())
                 continue
-            if position in self._uncorrected_positions:
+            if original or position in self._uncorrected_positions:
+                if edited_text and edited_text.is_on_edited_line(error.spot):  # the proposed line would not load
+                    for cause in self._errors_by_edit[edited_text.find_nearest_edit(error.spot)]:
+                        failures.setdefault(cause, replace(cause, edits=()))
                 continue
             if edited_text is None:
                 uncovered.append(error)
