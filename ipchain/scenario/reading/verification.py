@@ -157,14 +157,14 @@ class _Trial:
     """The texts with the edits of all errors applied, and the comparison of their errors with the original ones."""
 
     def __init__(self, errors: Sequence[Problem]) -> None:
-        self._errors_by_edit: dict[Edit, list[Problem]] = {}
+        self._errors_by_passage: dict[Position, list[Problem]] = {}  # merging may change the text of an edit
         self._errors_by_message: dict[tuple[str, str], list[Problem]] = {}
         self._uncorrected_positions = {error.spot for error in errors if not error.edits}
         edits_by_source: dict[Source, list[Edit]] = {}
         for error in errors:
             self._errors_by_message.setdefault((error.code, error.message), []).append(error)
             for edit in error.edits:
-                self._errors_by_edit.setdefault(edit, []).append(error)
+                self._errors_by_passage.setdefault(edit.spot, []).append(error)
                 edits_by_source.setdefault(edit.spot.source, []).append(edit)
 
         edited_texts = {source: _EditedText(source, edits) for source, edits in edits_by_source.items()}
@@ -187,7 +187,7 @@ class _Trial:
                 continue
             if original or position in self._uncorrected_positions:
                 if edited_text and edited_text.is_on_edited_line(error.spot):  # the proposed line would not load
-                    for cause in self._errors_by_edit[edited_text.find_nearest_edit(error.spot)]:
+                    for cause in self._errors_by_passage[edited_text.find_nearest_edit(error.spot).spot]:
                         failures.setdefault(cause, replace(cause, edits=()))
                 continue
             if edited_text is None:
@@ -199,7 +199,7 @@ class _Trial:
             if position is not None and not is_caused:
                 uncovered.append(replace(error, spot=position, edits=edits))
                 continue
-            for cause in self._errors_by_edit[edited_text.find_nearest_edit(error.spot)]:
+            for cause in self._errors_by_passage[edited_text.find_nearest_edit(error.spot).spot]:
                 failures.setdefault(cause, _withdraw_edits(cause, error))
         return failures, uncovered
 
