@@ -1,6 +1,6 @@
 """Try the corrections of a file's errors before they are shown: apply the edits to the text, and load it again.
 
-A correction stays if its error is gone and it causes no error on the lines that it writes. Errors that the corrected
+A correction stays if its error is gone and no error is left on the lines that it writes. Errors that the corrected
 text has elsewhere were hidden by the first ones. They are reported too, so that one round of corrections is enough.
 """
 
@@ -148,18 +148,23 @@ class _EditedText:
         return self._new_line_starts[position.line - 1] + position.column - 1
 
 
+def apply_edits(source: Source, edits: Iterable[Edit]) -> str:
+    """Return the text of a source with these edits, exactly as it is tried."""
+    return _EditedText(source, edits).text
+
+
 class _Trial:
     """The texts with the edits of all errors applied, and the comparison of their errors with the original ones."""
 
     def __init__(self, errors: Sequence[Problem]) -> None:
-        self._errors_by_edit: dict[Edit, list[Problem]] = {}
+        self._errors_by_passage: dict[Position, list[Problem]] = {}  # merging may change the text of an edit
         self._errors_by_message: dict[tuple[str, str], list[Problem]] = {}
         self._uncorrected_positions = {error.spot for error in errors if not error.edits}
         edits_by_source: dict[Source, list[Edit]] = {}
         for error in errors:
             self._errors_by_message.setdefault((error.code, error.message), []).append(error)
             for edit in error.edits:
-                self._errors_by_edit.setdefault(edit, []).append(error)
+                self._errors_by_passage.setdefault(edit.spot, []).append(error)
                 edits_by_source.setdefault(edit.spot.source, []).append(edit)
 
         edited_texts = {source: _EditedText(source, edits) for source, edits in edits_by_source.items()}
@@ -176,11 +181,14 @@ class _Trial:
         for error in remaining:
             edited_text = self._edited_texts.get(_identify(error.spot.source))
             position = edited_text.map_back(error.spot) if edited_text else error.spot
-            if original := self._find_original(error, position, edited_text):
-                if original.edits:
-                    failures[original] = replace(original, edits=())
+            original = self._find_original(error, position, edited_text)
+            if original and original.edits:
+                failures[original] = replace(original, edits=())
                 continue
-            if position in self._uncorrected_positions:
+            if original or position in self._uncorrected_positions:
+                if edited_text and edited_text.is_on_edited_line(error.spot):  # the proposed line would not load
+                    for cause in self._errors_by_passage[edited_text.find_nearest_edit(error.spot).spot]:
+                        failures.setdefault(cause, replace(cause, edits=()))
                 continue
             if edited_text is None:
                 uncovered.append(error)
@@ -191,7 +199,7 @@ class _Trial:
             if position is not None and not is_caused:
                 uncovered.append(replace(error, spot=position, edits=edits))
                 continue
-            for cause in self._errors_by_edit[edited_text.find_nearest_edit(error.spot)]:
+            for cause in self._errors_by_passage[edited_text.find_nearest_edit(error.spot).spot]:
                 failures.setdefault(cause, _withdraw_edits(cause, error))
         return failures, uncovered
 
