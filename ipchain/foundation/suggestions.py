@@ -8,6 +8,7 @@ Known words are ids. Given their `scope` in `ipchain.foundation.vocabulary`, the
 the names.
 """
 
+import re
 from collections.abc import Collection, Iterable, Mapping
 from functools import cache
 from types import MappingProxyType
@@ -194,6 +195,11 @@ _NOT_MODELLED: Final[Mapping[str, tuple[str, ...]]] = {
 }
 """Dealings that the registers lack, with the beginnings of their words. A similar spelling would mislead."""
 
+_LOST_REQUESTS: Final = re.compile(
+    r"(?=.*(lost|loss|dropped|missing)).*(request|entr[yi]|filing|write|transaction|data).*|lost"
+)
+"""Guessed names of a metric for what invariants check."""
+
 
 def find_nearest_word(word: str, known: Iterable[str], scope: str = "") -> str | None:
     """Return the known word that was probably meant. None if there is none, or more than one."""
@@ -320,6 +326,8 @@ def describe_candidates(word: str, meanings: Mapping[str, str], scope: str) -> t
         return tuple(_describe_keyword(candidate, meanings, scope) for candidate in candidates)
     if find_nearest_word(word, meanings, scope):
         return ()
+    if scope == "metric" and _LOST_REQUESTS.fullmatch(normalise(word)):
+        return ("Expect 'liveness' (requests commit) and 'durability' (no acknowledged entry is lost) instead.",)
     related = list_related_keywords(word, meanings, scope)
     if not related:
         return ()

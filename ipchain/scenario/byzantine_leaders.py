@@ -1,4 +1,4 @@
-"""Byzantine faults that strike whoever leads: the offices that they can strike, and those that they struck in a run."""
+"""Byzantine faults that strike a role: the offices that they can strike, and those that they struck in a run."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -13,8 +13,8 @@ from ipchain.scenario.tolerance import ValidatorHistory
 
 
 def list_leader_faults(scenario: Scenario) -> list[Fault]:
-    """List the Byzantine faults whose office is written as `leader`."""
-    return [fault for fault in scenario.faults if isinstance(fault.what, Byzantine) and fault.what.strikes_leader]
+    """List the Byzantine faults whose office is written as `leader` or `follower`."""
+    return [fault for fault in scenario.faults if isinstance(fault.what, Byzantine) and fault.what.role]
 
 
 def list_possible_leaders(scenario: Scenario) -> list[OfficeId]:
@@ -29,15 +29,15 @@ def list_possible_leaders(scenario: Scenario) -> list[OfficeId]:
 
 
 def with_struck_leaders(scenario: Scenario, events: Iterable[Event]) -> Scenario:
-    """Give each Byzantine fault on `leader` the office that it struck in these events, or none if it never began."""
+    """Give each Byzantine fault on a role the office that it struck in these events, or none if it never began."""
     if not list_leader_faults(scenario):
         return scenario
 
     targets_by_fault = {event.fault: event.targets for event in events if isinstance(event, FaultBegan)}
     faults = []
     for fault in scenario.faults:
-        if isinstance(fault.what, Byzantine) and fault.what.strikes_leader:
-            (office,) = targets_by_fault.get(fault.id, (NO_OFFICE,))
+        if isinstance(fault.what, Byzantine) and fault.what.role:
+            (office,) = targets_by_fault.get(fault.id) or (NO_OFFICE,)
             faults.append(replace(fault, what=replace(fault.what, office=office)))
         else:
             faults.append(fault)

@@ -204,9 +204,10 @@ def _extract_local_load(load: Load, scenario: Scenario, ledger: str) -> Load | N
     local_offices = tuple(office for office in load.at_offices if _find_filing_ledger(scenario, office) == ledger)
     share = Fraction(len(local_offices), len(load.at_offices)) if load.shared else 1
     changes = tuple(replace(change, rate=change.rate * share) for change in load.changes)
-    if not local_offices:
+    count = sum(map(load.count_requests_at, local_offices)) if load.shared else load.count
+    if not local_offices or (load.count and not count):
         return None
-    return replace(load, at_offices=local_offices, rate=load.rate * share, changes=changes)
+    return replace(load, at_offices=local_offices, rate=load.rate * share, changes=changes, count=count)
 
 
 def _find_filing_ledger(scenario: Scenario, office: OfficeId) -> str:

@@ -16,8 +16,7 @@ def advise_on_long_faults(top: ParsedMapping, report: ProblemReport) -> None:
     long_faults = [fault for fault in top.blocks("faults") if (find_fault_length(fault) or 0) >= _LONG_FAULT_US]
     if not long_faults or top.get("skip_quiet", bool):
         return
-    # A `jump` is no obstacle: dates replace it.
-    features = {use.feature for use in find_file_uses(top)} - {"steps.jump"}
+    features = {use.feature for use in find_file_uses(top)}
     if any(get_cell(feature, "dated") for feature in features):
         return
 

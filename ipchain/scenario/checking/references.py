@@ -30,7 +30,7 @@ from ipchain.scenario.reading.parsed import (
     ProblemReport,
     iter_scalars,
 )
-from ipchain.scenario.reading.scalars import EventBoundary
+from ipchain.scenario.reading.scalars import ROLES, EventBoundary
 from ipchain.scenario.sections.steps.deposits import find_unfiled_rights
 from ipchain.scenario.yaml.writing import format_inline_list, quote_if_needed
 
@@ -45,7 +45,6 @@ _KEYS_WITH_STATES = {
     "license": ("territory",),
     "legal_effect": ("in", "not_in", "unknown_in"),
 }
-_ROLES = frozenset({"leader", "minority", "all"})
 
 FORGEABLE_VERBS = frozenset({*VERBS, "propose"}) - {"answer"}
 """The verbs that a key thief can forge: those whose entry needs only the office's event key."""
@@ -250,7 +249,7 @@ def _check_roles_in_faults(top: ParsedMapping, offices: Sequence[OfficeId], repo
         if leaf is None or leaf.kind != "office":
             continue
         first_word = leaf.text.lower().partition(" ")[0]
-        if first_word not in {*_ROLES, "random"}:
+        if first_word not in {*ROLES, "random"}:
             continue
 
         positions.add(leaf.position)
@@ -273,9 +272,15 @@ def _check_office(leaf: ParsedScalar, offices: tuple[OfficeId, ...], report: Pro
         return
     if leaf.kind == "office-or-any" and leaf.text == "any":
         return
-    if leaf.kind == "selection" and leaf.text in _ROLES:
+    if leaf.kind == "selection" and leaf.text in ROLES:
         return
+
+    earlier_count = len(report.problems)
     report_absent_office(leaf.text, leaf.position, offices, report)
+    if leaf.kind == "selection" and len(leaf.text) > 2 and len(report.problems) > earlier_count:
+        problem = report.problems[-1]
+        roles = f"A fault also takes a role: {', '.join(ROLES)}, or random 2."
+        report.problems[-1] = replace(problem, advice=(roles, *problem.advice))
 
 
 def report_absent_office(code: str, spot: Position, offices: tuple[OfficeId, ...], report: ProblemReport) -> None:

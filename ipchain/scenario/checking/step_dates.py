@@ -74,7 +74,7 @@ def estimate_step_dates(steps: tuple[Step, ...], start: date, clock: RunClock = 
 
 def with_dated_jumps(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> Scenario:
     """Fill in the length of each jump to a date. Report a date that has already passed by then (E503)."""
-    dates = estimate_step_dates(scenario.steps, scenario.calendar)
+    dates = estimate_step_dates(scenario.steps, scenario.calendar, scenario.clock)
     step_blocks = dict(assign_ids(top.blocks("steps"), "step"))
 
     def add_jump_length(step: Step) -> Step:

@@ -20,6 +20,7 @@ from ipchain.scenario.reading.parsed import ParsedList, ParsedMapping, ParsedSca
 from ipchain.scenario.reading.scalars import EventBoundary
 from ipchain.scenario.sections.faults import Fault
 from ipchain.scenario.sections.governance import iter_rule_blocks
+from ipchain.scenario.sections.load_shape import find_end_of_count
 
 _TIMED_SECTIONS: Final = ("steps", "faults", "load")
 
@@ -46,7 +47,7 @@ def determine_duration(top: ParsedMapping) -> Micros:
         for event in top.blocks(section):
             length_us = event.get("for", int) or _find_voting_period(top, event)
             times_us.append(_get_start_time(event) + length_us)
-            times_us.append(event.get("until", int) or 0)
+            times_us.append(event.get("until", int) or find_end_of_count(event) or 0)
             times_us += [leaf.value for leaf in _list_chaos_bounds(event) if isinstance(leaf.value, int)]
     return max(times_us) + _TIME_AFTER_LAST_EVENT_US
 
@@ -150,6 +151,9 @@ def _check_event_times(section: str, event: ParsedMapping, duration_us: Micros, 
     until_us = event.get("until", int)
     if section == "load" and until_us is not None and until_us <= start_us:
         report.add("E503", event.fields["until"].position, "the load ends before it begins", "write a later moment")
+    if (end_us := find_end_of_count(event)) and end_us > duration_us:
+        message = f"at this rate, the load ends at {format_duration(end_us)}"
+        report.add("E501", event.fields["count"].position, message, end_note)
 
     length_us = event.get("for", int)
     if length_us is not None and start_us <= duration_us < start_us + length_us:

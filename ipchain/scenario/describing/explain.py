@@ -429,6 +429,8 @@ def _describe_arrivals(load: Load, scenario: Scenario) -> Iterator[str]:
     yield f"{period} about {_format_rate(load)} arrive at {offices}."
     if not load.shared and len(load.at_offices) > 1:
         yield f"That is {_format_rate(replace(load, rate=load.total_rate))} in all."
+    if load.count:
+        yield f"The load ends after exactly {sum(map(load.count_requests_at, load.at_offices)):,} in all."
     if load.mix:
         mix = ", ".join(f"{verb} {weight}" for verb, weight in load.mix)
         yield f"They are mixed: {mix}."

@@ -19,7 +19,7 @@ from ipchain.scenario.driver.host import DriverHost, FaultTarget
 from ipchain.scenario.driver.link_faults import LinkFaults
 from ipchain.scenario.driver.office_faults import ActiveByzantineFaults, OfficeFaults
 from ipchain.scenario.driver.topology import Topology
-from ipchain.scenario.sections.faults import Byzantine, Fault, LinkFault, OfficeFault, Target, TargetRole
+from ipchain.scenario.sections.faults import NO_OFFICE, Byzantine, Fault, LinkFault, OfficeFault, Target, TargetRole
 from ipchain.scenario.tolerance import ValidatorHistory
 
 LEADER_ROLES: Final = ("leader", "primary", "proposer")
@@ -32,6 +32,7 @@ class TargetResolver:
         self._world = world
         self._offices = offices
         self._stream = RandomStream(world.scenario.seed, "faults")
+        self._drawn_followers: list[OfficeId] = []
         self.validators: Final = ValidatorHistory(world.scenario)
 
     def resolve(self, target: Target) -> tuple[OfficeId, ...]:
@@ -42,6 +43,8 @@ class TargetResolver:
         match target.role:
             case "leader":
                 return (self._find_leader(offices),)
+            case "follower":
+                return self._draw_follower(offices)
             case "minority":
                 return self._draw_minority()
             case "all":
@@ -53,7 +56,30 @@ class TargetResolver:
 
     def resolve_byzantine(self, details: Byzantine) -> OfficeId:
         """Return the office that turns Byzantine. If nobody leads, the choice still never falls on a real office."""
-        return details.office or self._find_leader([office for office in self._offices if not is_real_office(office)])
+        invented = [office for office in self._offices if not is_real_office(office)]
+        if details.strikes_follower:  # drawn again after the trial run, so that later draws are the same as in it
+            return next(iter(self._draw_follower(invented)), NO_OFFICE)
+        return details.office or self._find_leader(invented)
+
+    def _draw_follower(self, candidates: Collection[OfficeId]) -> tuple[OfficeId, ...]:
+        """Draw a running validator that does not lead, if there is one. Several faults take the followers in turn."""
+        validators = (office for office in self._offices if office in self.validators.current.powers)
+        statuses = {office: status for office in validators if (status := self._world.status(office))}
+        latest_round = max((status.round for status in statuses.values()), default=0)
+        leaders = {status.leader for status in statuses.values() if status.round == latest_round}
+        apparent_leader = self._find_leader(self._offices)
+        if apparent_leader in statuses and statuses[apparent_leader].role in LEADER_ROLES:
+            leaders.add(apparent_leader)
+
+        followers = [office for office in statuses if office in candidates and office not in leaders]
+        if not followers:
+            return ()
+        # While nobody leads, spare the office that `leader` would hit, and the one that is meant to lead first.
+        spared = set() if any(leaders) else {apparent_leader, self._world.scenario.consensus.settings.first_leader}
+        shuffled = self._stream.sample(followers, len(followers))
+        follower = min(shuffled, key=lambda office: (office in spared, self._drawn_followers.count(office)))
+        self._drawn_followers.append(follower)
+        return (follower,)
 
     def _draw_minority(self) -> tuple[OfficeId, ...]:
         """Draw up to f of the current validators, such that the ledger stays live without them."""
@@ -142,8 +168,11 @@ class Faults:
 
     def _begin(self, now: Micros, fault: Fault) -> None:
         if isinstance(fault.what, Byzantine):
-            fault = replace(fault, what=replace(fault.what, office=self._resolver.resolve_byzantine(fault.what)))
-        targets = self._resolver.resolve(fault.target)
+            details = replace(fault.what, office=self._resolver.resolve_byzantine(fault.what))
+            fault = replace(fault, what=details)
+            targets = details.offices
+        else:
+            targets = self._resolver.resolve(fault.target)
         self._world.record(now, FaultBegan(fault.id, fault.kind, targets))
         if not fault.is_permanent(self._world.scenario.duration_us, now):
             self._world.at(now + fault.for_us, partial(self._end, fault=fault, targets=targets))

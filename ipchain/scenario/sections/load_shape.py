@@ -1,8 +1,9 @@
-"""The keys that shape a background load: its mix of acts, rate changes, clients, request size, and a file to replay."""
+"""The keys that shape a background load: its count, mix of acts, rate changes, clients, size, and a file to replay."""
 
 import re
 from datetime import date
 from fractions import Fraction
+from math import ceil
 from typing import Final, NamedTuple
 
 from msgspec import Struct
@@ -105,6 +106,13 @@ _RENEWALS: Final = KeyGroup(
 )
 
 SHAPE_KEYS: Final = (
+    Key(
+        "count",
+        Scalar("whole"),
+        "exactly so many requests, counted like 'rate'; the load then ends",
+        default="no limit",
+        exclusive_minimum=ExclusiveMinimum(0, "it submits nothing", "write 1 or more"),
+    ),
     Key("mix", MappingOf(ACT_KEYWORDS, Scalar("whole")), "the weight of each act", default="only filings"),
     Key(
         "to",
@@ -124,7 +132,20 @@ SHAPE_KEYS: Final = (
     Key("replay", Scalar("path"), "a table of dated acts, replayed at the mean 'rate'", default="none"),
     Key("size", Scalar("size"), "the minimum size of a filing", default="that of the act", attribute="size_bytes"),
 )
-SHAPE_EXCLUSIVE: Final = (("model", "changes", "clients", "replay", "renewals"), ("mix", "replay", "renewals"))
+SHAPE_EXCLUSIVE: Final = (
+    ("model", "changes", "clients", "replay", "renewals", "count"),
+    ("mix", "replay", "renewals"),
+    ("until", "count"),
+)
+
+
+def find_end_of_count(load: ParsedMapping) -> Micros | None:
+    """Return the time at which a load's `rate` has made its `count` of requests. None without a valid `count`."""
+    count = load.get("count", int)
+    rate = load.get("rate", Fraction)
+    if not count or not rate:
+        return None
+    return (load.get("from", int) or 0) + ceil(count * SECOND / rate)
 
 
 def check_load_shape(fields: Fields, block: ParsedMapping, context: ReadContext) -> None:
