@@ -198,7 +198,9 @@ def test_a_jump_needs_an_earlier_date():
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_the_leader_and_three_followers_are_all_four_offices(protocol):
     faults = "".join(f"  - {{at: 5 s, for: 1 s, pause: {role}}}\n" for role in ("leader", *["follower"] * 3))
-    result = run(load(f"{FOUR}consensus: {protocol}\nduration: 7 s\nload: {{rate: 1/s}}\nfaults:\n{faults}"))
+    result = run(
+        load(f"{FOUR}consensus: {protocol}\nduration: 7 s\nload: {{rate: 1/s, until: 2 s}}\nfaults:\n{faults}")
+    )
     assert sorted(list_targets(result)) == [("EM",), ("GB",), ("JP",), ("US",)]
 
 
@@ -220,7 +222,7 @@ def test_the_latency_gate_crashes_a_follower():
 def test_a_byzantine_follower_is_an_invented_office(tmp_path):
     rest = "consensus: pbft\nduration: 20 s\nload: {rate: 1/s, until: 8 s}\n"
     rest += "faults: [{at: 2 s, byzantine: {office: follower, behaviour: silent}}]\n"
-    offices = "offices: {EM: {}, GB: {}, JP: {}, QM: {name: Atlantis}}\n"
+    offices = "offices: {EM: {}, GB: {}, JP: {}, QM: {name: Atlantis, near: EM}}\n"
     scenario = load(offices + rest)
 
     assert list_targets(run(scenario)) == [("QM",)]

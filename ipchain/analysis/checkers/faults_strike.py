@@ -138,7 +138,7 @@ class FaultImpactGuarantee:
 
     def _observe_start(self, event: FaultBegan) -> None:
         self._begun_faults.add(event.fault)
-        if event.kind == "byzantine":
+        if event.kind == "byzantine" and event.targets:
             self._byzantine_by_fault[event.fault] = event.targets[0]
         if not event.targets:
             self.tally.evaluation_count += 1

@@ -74,8 +74,8 @@ class TargetResolver:
         followers = [office for office in statuses if office in candidates and office not in leaders]
         if not followers:
             return ()
-        # While nobody leads, spare the office that `leader` would hit, and the one that is meant to lead first.
-        spared = set() if any(leaders) else {apparent_leader, self._world.scenario.consensus.settings.first_leader}
+        # If possible, spare the office that `leader` would hit, and while nobody leads, the one meant to lead first.
+        spared = {apparent_leader, None if any(leaders) else self._world.scenario.consensus.settings.first_leader}
         shuffled = self._stream.sample(followers, len(followers))
         follower = min(shuffled, key=lambda office: (office in spared, self._drawn_followers.count(office)))
         self._drawn_followers.append(follower)
