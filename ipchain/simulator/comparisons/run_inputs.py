@@ -5,6 +5,7 @@ are left out. A field that is missing there costs a rerun; one that is wrongly t
 """
 
 import hashlib
+import sys
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from dataclasses import fields, is_dataclass, replace
@@ -15,6 +16,7 @@ from functools import cache
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Any, Final
+from uuid import uuid4
 
 from msgspec import Struct
 
@@ -46,12 +48,16 @@ IGNORED_FIELDS: Final[Mapping[type, tuple[str, ...]]] = {
 
 _SCALAR_TYPES: Final = (str, int, float, Fraction, date, Enum, type(None))
 
+_Stamps = list[tuple[str, int, int]]
+_STAMPS_AT_IMPORT: Final[dict[str, _Stamps]] = {}
+"""The files of each package that this process has imported, as a comparison first saw them."""
+
 
 def hash_run_inputs(cell: Scenario) -> str:
     """Compute the digest of what decides a cell's runs. Comments, prose and other cells do not change it."""
     cell = drop_unused_protocols(cell)
     packages = sorted({package for plugin in cell.plugins for package in _list_packages(plugin)})
-    return hash_value((cell, [_stamp_package(package) for package in packages]))
+    return hash_value((cell, [_identify_package(package) for package in packages]))
 
 
 def runs_program(cell: Scenario) -> bool:
@@ -69,7 +75,15 @@ def _list_packages(plugin: Plugin) -> set[str]:
     return {entry_point.module.partition(".")[0]} if entry_point else set()
 
 
-def _stamp_package(name: str) -> list[tuple[str, int, int]]:
+def _identify_package(name: str) -> _Stamps | str:
+    """Return the package's stamps, or a unique value if its files no longer describe the code in this process."""
+    stamps = _stamp_package(name)
+    if name not in sys.modules or name not in _STAMPS_AT_IMPORT:
+        _STAMPS_AT_IMPORT[name] = stamps
+    return stamps if stamps == _STAMPS_AT_IMPORT[name] else uuid4().hex
+
+
+def _stamp_package(name: str) -> _Stamps:
     """List the path, size and modification time of a package's code files. Reading a large one would take seconds."""
     stamps = []
     with suppress(ValueError, OSError):  # `__main__` may have no spec

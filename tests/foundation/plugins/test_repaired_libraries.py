@@ -108,6 +108,23 @@ def test_a_package_that_a_python_plugin_imports_may_change(tmp_path, monkeypatch
     assert ["from the cache" in output for _, output in results] == [False, False, bool(more), False]
 
 
+def test_runs_of_a_package_that_was_edited_after_its_import_do_not_stay_in_the_cache(tmp_path, monkeypatch):
+    """Under `--watch` or in a notebook, the old code runs on although the files are new."""
+    (site := tmp_path / "site").mkdir()
+    monkeypatch.syspath_prepend(site)
+    monkeypatch.setattr(sys, "dont_write_bytecode", True)
+    small_in(tmp_path, SLOW_LINKS + COMPARISON, "def own(link, random):\n    import delay\n    return delay.US\n")
+    line = "run small.ipchain.yaml --allow-code --jobs 1"
+    for delay_us in (1_000, 100_000):
+        (site / "delay.py").write_text(f"US = {delay_us}")
+        assert command(line, tmp_path)[0] == 0
+
+    del sys.modules["delay"]  # as in a new process
+    code, _ = command(line, tmp_path)
+    sys.modules.pop("delay", None)
+    assert code == 1
+
+
 def test_a_cached_failure_that_does_not_repeat_names_the_remedy(tmp_path):
     plugin = "from pathlib import Path\ndef own(link, random): return int(Path('delay').read_text())"
     small_in(tmp_path, SLOW_LINKS + COMPARISON, plugin)
