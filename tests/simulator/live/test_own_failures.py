@@ -9,12 +9,13 @@ import pytest
 
 from ipchain.cli.app import main
 from ipchain.foundation.names import SECOND
-from ipchain.foundation.trace import EntryExecuted, FaultEnded, OfficeStopped
+from ipchain.foundation.trace import EntryExecuted, FaultEnded, OfficeStarted, OfficeStopped
 from ipchain.node.broker import process, server
 from ipchain.scenario.driver.host import StopRun
 from ipchain.scenario.loader import load, parse
 from ipchain.simulator.live.processes.ecosystem import ProcessEcosystem
 from ipchain.simulator.live.processes.fork_client import ForkClient, ProcessFailed
+from ipchain.simulator.live.processes.remote_office import RemoteOffice
 from ipchain.simulator.live.processes.world import ProcessWorld
 from tests.support.requirements import needs_linux
 from tests.support.simulator.conformance import STOLEN_KEYS
@@ -206,3 +207,31 @@ def test_a_full_disk_is_no_crash():
 
     stops = [(event.office, event.why) for _, event in world.trace if isinstance(event, OfficeStopped)]
     assert stops == [("US", "write-failed")]
+
+
+@needs_linux("prlimit")
+@pytest.mark.usefixtures("processes")
+def test_an_office_whose_disk_fault_ends_while_its_process_exits_is_restarted(monkeypatch):
+    world = build_world()
+    on_exit = RemoteOffice._on_exit
+    history = []
+
+    def end_fault_first(remote, *arguments):
+        if history == ["started"]:
+            world.free_disk_space(world._run.now(), "US")
+        on_exit(remote, *arguments)
+
+    def note(now, event):
+        if event.office != "US":
+            return
+        history.append(event.why if isinstance(event, OfficeStopped) else "started")
+        if len(history) == 1:
+            world.at(max(now, 3 * SECOND), lambda moment: world.fill_disk(moment, "US"))
+        if len(history) == 3:
+            world._run.end("completed")
+
+    monkeypatch.setattr(RemoteOffice, "_on_exit", end_fault_first)
+    world.listen({OfficeStarted: (note,), OfficeStopped: (note,)})
+    world.run(stop_if_unnoticed)
+
+    assert history == ["started", "write-failed", "started"]

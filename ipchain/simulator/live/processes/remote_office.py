@@ -48,6 +48,9 @@ _START_TIMEOUT_S: Final = 120
 
 _POLL_S: Final = 0.01
 
+_EXIT_WITHIN_S: Final = 5
+"""How long after a failed write a process may take to exit on a busy computer."""
+
 _UNKNOWN_RECORD_COUNT: Final = -1
 """The number of unsynced records of a killed process is unknown."""
 
@@ -109,6 +112,9 @@ class RemoteOffice:
         self._killed_at: Micros | None = None
         self._is_over = False
         self._is_disk_full = False
+        self._on_late_stop: Callable[[], None] | None = None
+        """Set while the process may still exit for a write that failed before its disk was freed."""
+        self._late_stop_deadline = 0.0
         self._clock_errors: Sequence[ClockError] = ()
         self._behaviours: tuple[str, ...] = ()
         self._schema_version = 0
@@ -207,6 +213,7 @@ class RemoteOffice:
 
         self._killed = self._process
         self._killed_at = now
+        self._on_late_stop = None
         self.status = None
         self._proxy.is_running = False
         self._control = asyncio.get_running_loop().create_future()
@@ -232,9 +239,12 @@ class RemoteOffice:
         if self._process is not None and self.status is not None:
             self._process.allow_writes(may=False)
 
-    def free_disk_space(self) -> None:
-        """Allow writes again after `fill_disk`."""
+    def free_disk_space(self, on_late_stop: Callable[[], None]) -> None:
+        """Allow writes again after `fill_disk`. Call `on_late_stop` if the process then exits for an earlier write."""
         self._is_disk_full = False
+        if self.status is not None:
+            self._on_late_stop = on_late_stop
+            self._late_stop_deadline = asyncio.get_running_loop().time() + _EXIT_WITHIN_S
         if self._process is not None:
             self._process.allow_writes(may=True)
 
@@ -320,13 +330,17 @@ class RemoteOffice:
         if code == _COMPUTER_ERROR and is_starting and outage_count != self._proxy.outage_count:
             return  # an outage broke its probe of the broker, so `run` forks another
         if self._is_write_failure(code):
+            on_late_stop = self._on_late_stop
             self.kill(self._now(), "write-failed")
+            if on_late_stop is not None and not self._is_disk_full:
+                on_late_stop()
         else:
             self._is_over = True
             self._on_failure(self._build_failure(code))
 
     def _is_write_failure(self, code: int) -> bool:
-        return self._is_disk_full and code == _COMPUTER_ERROR
+        was_disk_full = self._on_late_stop is not None and asyncio.get_running_loop().time() < self._late_stop_deadline
+        return code == _COMPUTER_ERROR and (self._is_disk_full or was_disk_full)
 
     def _build_failure(self, code: int) -> Exception:
         failure = ProcessFailed(self._description, code, self._layout.get_office_log(self.office))

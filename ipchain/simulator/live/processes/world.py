@@ -400,9 +400,13 @@ class ProcessWorld:
         """Forbid the office's process to write to files."""
         self.remote_offices[office].fill_disk()
 
-    def free_disk_space(self, _now: Micros, office: OfficeId) -> None:
-        """Allow writes again after `fill_disk`."""
-        self.remote_offices[office].free_disk_space()
+    def free_disk_space(self, now: Micros, office: OfficeId) -> None:
+        """Allow writes again after `fill_disk`. An office that is still stopping is restarted late, which is a lag."""
+
+        def restart(_moment: Micros) -> None:
+            self.driver.restart_unless_faulted(now, office)
+
+        self.remote_offices[office].free_disk_space(lambda: self.at(self._run.now(), restart))
 
     def set_clock(self, _now: Micros, office: OfficeId, errors: Sequence[ClockError]) -> None:
         """Give the office's clock these errors."""
