@@ -4,12 +4,14 @@ import shutil
 from collections import Counter
 from dataclasses import replace
 from datetime import date
+from unittest.mock import Mock
 
 import pytest
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Commit, Persist
 from ipchain.errors import ComputerError, UsageError
+from ipchain.foundation.names import MINUTE
 from ipchain.foundation.trace import AdmissionRefused, EntryExecuted
 from ipchain.governance.motions import AdmitOffice, Ballot, ExpelOffice, Motion, Upgrade
 from ipchain.identity.key_changes import RevokeKey, RotateKey, SignedKeyChange, sign_key_change
@@ -17,7 +19,7 @@ from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Ed25519Signer
 from ipchain.identity.office_signer import PublicKeys
 from ipchain.identity.purposes import KeyRole
-from ipchain.ledger.block import Batch
+from ipchain.ledger.block import GENESIS, Batch
 from ipchain.ledger.transaction import Transaction, sign
 from ipchain.node.config import configure_for_deployment
 from ipchain.node.keys import build_consortium, make_keys, read_consortium, renew_consortium, write_consortium
@@ -26,8 +28,11 @@ from ipchain.node.keys.consortium import add_office, format_consortium, parse_co
 from ipchain.node.keys.event_keys import EventKeys
 from ipchain.node.local_network.folder import BrokerPlacement, list_local_offices, set_up_network
 from ipchain.node.local_network.state import write_state
+from ipchain.node.log import Log
 from ipchain.node.newcomers import build_admission, build_own_config
+from ipchain.node.peer_checks import PeerChecks
 from ipchain.node.renewals import check_renewals
+from ipchain.node.wire.node_messages import PeerReport
 from ipchain.office.messages import BlockRecord, Relay
 from ipchain.office.office import Office
 from ipchain.office.state import encode_request
@@ -68,6 +73,14 @@ def rotate(office, role):
     change = RotateKey(office, role, key(office, 0, role), key(office, 1, role))
     by_old, by_new = (sign_key_change(change, NETWORK, office, secret(office, role, number)) for number in (0, 1))
     return SignedKeyChange(change, by_old=by_old, by_new=by_new)
+
+
+def replace_store(office):
+    role = KeyRole.CONSENSUS
+    change = RotateKey(office, role, key(office, 0, role), key(office, 1, role))
+    by_new = sign_key_change(change, NETWORK, office, secret(office, role, 1))
+    by_recovery = sign_key_change(change, NETWORK, office, secret(office, KeyRole.RECOVERY))
+    return SignedKeyChange(change, by_new=by_new, by_recovery=by_recovery)
 
 
 def revoke(office, signers):
@@ -204,6 +217,37 @@ def test_a_candidate_neither_files_nor_relays_until_it_is_admitted(founding):
     assert [replica.core.context.pending.oldest_since() for replica in (candidate, member)] == [7, 7]
 
 
+def report_to(replica, peer, report):
+    checks = PeerChecks(replica.config.me, replica.office, Mock(), lambda: 0, Log(replica.config.me, lambda _: None))
+    checks.receive(peer, report)
+    return checks
+
+
+@pytest.mark.parametrize(
+    ("report", "cause"),
+    [(PeerReport(5 * MINUTE, 0, GENESIS, 1), "its clock"), (PeerReport(0, 1, bytes(range(32)), 1), "its state")],
+    ids=["clock", "state"],
+)
+def test_a_candidate_that_disagrees_does_not_stop_a_sole_founder(report, cause):
+    founder, candidate = (Replica(add(found(("EM",)), "EE"), office) for office in ("EM", "EE"))
+    for replica in (founder, candidate):
+        replica.commit(("EM", filing()))
+
+    checks = report_to(founder, "EE", report)
+    assert (checks.problem, checks.is_clock_confirmed, checks.accepts("EE")) == ("", True, False)
+    assert report_to(candidate, "EM", report).problem.startswith(cause)
+
+    founder.admit("EE", ["EM"])
+    assert report_to(founder, "EE", report).problem.startswith(cause)
+
+
+def test_a_candidate_does_not_confirm_a_members_clock(founding):
+    member = Replica(add(founding, "EE"))
+    report = PeerReport(0, 0, GENESIS, 1)
+
+    assert [report_to(member, peer, report).is_clock_confirmed for peer in ("EE", "IT")] == [False, True]
+
+
 def test_an_older_edition_cannot_read_the_motion_and_a_later_law_reaches_the_newcomer():
     replica = Replica(add(found(more="law: 2027-06\n"), "EE"))
     assert replica.admit("EE")[0] == "unreadable"
@@ -257,6 +301,27 @@ def test_a_newcomer_does_not_count_for_an_earlier_revocation():
     assert grown.get_public_key("LT", KeyRole.CONSENSUS) is None
 
 
+@pytest.mark.parametrize(
+    ("consensus", "founders", "lost"),
+    [("raft", FOUNDERS, ("EM", "IT")), ("pbft", (*FOUNDERS, "LT"), FOUNDERS), ("raft", ("EM",), ("EM", "PT"))],
+)
+def test_candidates_do_not_hide_that_a_quorum_has_lost_its_stores(consensus, founders, lost):
+    file = add(found(founders, consensus), "PT", "EE", "AU")
+    first, *others = changes = list(map(replace_store, lost))
+
+    with pytest.raises(UsageError, match="would all get new stores"):
+        renew_consortium(file, changes, 5)
+    renewed_once = renew_consortium(file, [first], 0)
+    with pytest.raises(UsageError, match="a new first block"):
+        renew_consortium(renewed_once, others, 0)
+
+
+def test_one_renewal_replaces_the_stores_of_a_founder_and_a_candidate(founding):
+    renewed = renew_consortium(add(founding, "EE"), [replace_store("EM"), replace_store("EE")], 5)
+
+    assert [renewed.find_store_height(office) for office in ("EM", "EE")] == [5, 5]
+
+
 # ---- adding to the file --------------------------------------------------------------------------
 
 
@@ -264,6 +329,7 @@ def test_a_newcomer_does_not_count_for_an_earlier_revocation():
     ("card", "replaces", "cause"),
     [
         (replace(build_card("PT"), network="other"), False, "of the network 'other'"),
+        (build_card("EM"), False, "EM has been in the file since the founding"),
         (build_card("EM", 5), True, "node rotate"),
         (build_card("EE", 5), False, "--force"),
         (build_card("AU", 5), True, "node rotate"),
@@ -312,7 +378,8 @@ def test_the_command_can_be_repeated_and_drops_no_newcomer(founding, tmp_path):
         return ipchain("consortium", "add", "first.yaml", f"{office}/public-keys.yaml", *options, cwd=tmp_path)
 
     assert [run(office, "--out", "second.yaml").code for office in ("NO", "NO", "PT")] == [0, 0, 2]
-    assert [run(office).code for office in ("NO", "NO", "PT")] == [0, 0, 0]
+    results = [run(office) for office in ("NO", "NO", "PT")]
+    assert [(result.code, "already has NO" in result.out) for result in results] == [(0, False), (0, True), (0, False)]
     shutil.rmtree(tmp_path / "NO")
     card = make_keys(tmp_path / "NO", NETWORK, "NO", None)
     assert [run("NO").code, run("NO", "--force").code] == [2, 0]
