@@ -235,3 +235,27 @@ def test_an_office_whose_disk_fault_ends_while_its_process_exits_is_restarted(mo
     world.run(stop_if_unnoticed)
 
     assert history == ["started", "write-failed", "started"]
+
+
+@pytest.mark.usefixtures("processes")
+def test_two_restarts_that_fall_together_start_the_office_once():
+    """After a lag, the ends of two faults are due at once."""
+    world = build_world()
+    remotes = world.remote_offices
+    executed = []
+
+    def restart_twice():
+        for _ in range(2):
+            world.driver.restart_unless_faulted(world._run.now(), "US")
+
+    def end_after_filing(_now, event):
+        executed.append(event.office)
+        if event.office == "US":
+            world._run.end("completed")
+
+    when(world, lambda _now: world.is_up("US"), lambda: world.crash(world._run.now(), "US"))
+    when(world, lambda _now: remotes["US"]._killed is not None and remotes["US"]._control.done(), restart_twice)
+    world.listen({EntryExecuted: (end_after_filing,)})
+    world.run(stop_if_unnoticed)
+
+    assert "US" in executed

@@ -168,11 +168,11 @@ class RemoteOffice:
         return await asyncio.shield(self._control)
 
     async def begin(self, clock: RunClock) -> None:
-        """Tell the waiting process to start, unless a crash comes first."""
+        """Tell the waiting process to start, unless a crash comes first or it has started."""
         self._generation = generation = self._generation + 1
         control = await self.get_control_client()
         await self.unpaused.wait()
-        if generation != self._generation:
+        if generation != self._generation or self.status is not None:
             return
 
         self._killed_at = None
