@@ -123,9 +123,9 @@ export function listOptions(story: Story, shape: Shape, verbs: string[] = []): O
     case "office-or-all":
       return members("all");
     case "office-or-leader":
-      return members("leader");
+      return members("leader", "follower");
     case "selection":
-      return members("leader", "minority", "all");
+      return members("leader", "follower", "minority", "all");
     case "home-office":
     case "concerned-office":
       return offices([...listOffices(data), ...Object.keys(site.offices)]);
