@@ -1286,7 +1286,7 @@ findings:
       {survived} did not fork it.
     limit: >-
       The behaviour split-brain includes a partition between the honest offices. All offices have equal weight, and the
-      first leader is Byzantine. Other behaviours may fork Raft and authority rotation with fewer offices.
+      first leader is Byzantine.
     decide: "How many colluding offices must the ledger withstand?"
     in_briefing: false
     compares:

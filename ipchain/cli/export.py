@@ -33,7 +33,7 @@ def export(
 ) -> Exit:
     """Write the tables of a run or of a comparison as CSV, JSON lines or Parquet, or a run's registers as ST.96."""
     from ipchain.report.comparison.folder import read_comparison  # noqa: PLC0415 - not for --help
-    from ipchain.report.comparison.tables import build_comparison_tables  # noqa: PLC0415
+    from ipchain.report.comparison.tables import build_comparison_tables, describe_metric_columns  # noqa: PLC0415
     from ipchain.report.data.stored import restore_facts  # noqa: PLC0415
     from ipchain.report.export import build_run_export, build_table_export  # noqa: PLC0415
     from ipchain.report.result_folder import is_comparison  # noqa: PLC0415
@@ -47,7 +47,9 @@ def export(
     elif to == "st96":
         raise UsageError(f"{run} is a comparison, which has no registers; name the folder of one run")
     else:
-        files = build_table_export(build_comparison_tables(read_comparison(run)), to)
+        comparison = read_comparison(run)
+        files = build_table_export(build_comparison_tables(comparison), to)
+        files = files._replace(notes=describe_metric_columns(comparison))
     write_export(files, run / "data" if out is None else out, output, force=force)
     return Exit.SUCCESS
 

@@ -36,7 +36,7 @@ from ipchain.report.comparison.summary import (
     MetricInCell,
     MetricSummary,
 )
-from ipchain.scenario.sections.metric_words import OUTCOME_METRICS, WIRE_METRIC_BY_PAYLOAD_METRIC
+from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
 
 _MIN_RELATIVE_DIFFERENCE: Final = 0.05
 _MIN_SHARE_DIFFERENCE: Final = 0.01
@@ -98,10 +98,10 @@ class VariantContrast:
     load_dependent_metrics: tuple[MetricSummary, ...] = ()
 
     def split_by_significance(self) -> tuple["VariantContrast", ...]:
-        """Separate the significant shifts from the others, so that no sentence mixes them."""
+        """Separate the significant shifts and equal metrics from the tentative shifts, so that no sentence mixes them."""
         significant_shifts = tuple(shift for shift in self.shifts if shift.is_significant)
         tentative_shifts = tuple(shift for shift in self.shifts if not shift.is_significant)
-        if not significant_shifts or not tentative_shifts:
+        if not tentative_shifts or not (significant_shifts or self.equal_metrics):
             return (self,)
         return (
             replace(self, shifts=significant_shifts),
@@ -191,7 +191,7 @@ def find_contrasts(summary: ComparisonSummary) -> tuple[VariantContrast, ...]:
         is_significant = is_exact(difference) or significance.get(test, False)
         groups.setdefault(key, {}).setdefault(metric_name, []).append(_TestedDifference(difference, is_significant))
 
-    metrics = select_reported_metrics(summary)
+    metrics = drop_accompanying_unknown_shares(summary.metrics)
     loads = {cell.name: cell.offered_load or 0 for cell in summary.cells}
     return tuple(_build_contrast(key, by_metric, metrics, loads) for key, by_metric in groups.items())
 
@@ -238,19 +238,6 @@ def _collect_tests(differences: Iterable[tuple[str, DifferenceSummary]]) -> froz
 
 def _compute_significance_level(summary: ComparisonSummary) -> Fraction:
     return 1 - Fraction(str(summary.confidence))
-
-
-def select_reported_metrics(summary: ComparisonSummary) -> list[MetricSummary]:
-    """Select the metrics to report.
-
-    Two kinds are left out:
-
-    - an `unknown_effect_share` that is shown beside its `effective_share`;
-    - a count of payload bytes, if the matching count of bytes on the wire is compared too.
-    """
-    metric_names = {metric.metric for metric in summary.metrics}
-    metrics = drop_accompanying_unknown_shares(summary.metrics)
-    return [metric for metric in metrics if WIRE_METRIC_BY_PAYLOAD_METRIC.get(metric.metric) not in metric_names]
 
 
 def drop_accompanying_unknown_shares(metrics: Sequence[MetricSummary]) -> list[MetricSummary]:

@@ -9,6 +9,7 @@ from typing import Final
 
 from ipchain.report.answers.model import RegisterState
 from ipchain.report.comparison.answer import build_comparison_answer, find_register_states
+from ipchain.report.comparison.contrasts import find_seed_shortfall
 from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
 from ipchain.report.comparison.leading import format_leading_value, get_leading_estimate, get_second_estimator
 from ipchain.report.comparison.legal_content import has_legal_results
@@ -200,6 +201,7 @@ def _build_check_table(summary: ComparisonSummary) -> Table:
 def _build_metric_blocks(summary: ComparisonSummary) -> Iterator[Block]:
     """Yield a section for each metric: its estimates, their differences from the baseline, and single-axis effects."""
     interval_heading = f"{100 * summary.confidence:g} % interval"
+    lacks_seeds = find_seed_shortfall(summary) is not None
     for metric in summary.metrics:
         yield Heading(metric.printed_name, level=2)
         yield Paragraph(metric.definition)
@@ -210,7 +212,10 @@ def _build_metric_blocks(summary: ComparisonSummary) -> Iterator[Block]:
 
         if metric.differences:
             headings = (f"Minus {summary.name_baseline()}", "Pairs", "Mean difference", interval_heading, "p, adjusted")
-            yield Table(headings, [format_difference_row(metric, difference) for difference in metric.differences])
+            rows = [
+                format_difference_row(metric, difference, lacks_seeds=lacks_seeds) for difference in metric.differences
+            ]
+            yield Table(headings, rows)
 
         effect_rows = [
             _format_effect_row(effect, metric) for effect in summary.axis_effects if effect.metric_name == metric.name

@@ -7,6 +7,7 @@ from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import FOREIGN_SETTING_CODE, IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Source, truncate
 from ipchain.scenario.reading.abbreviations import find_child_shape
 from ipchain.scenario.reading.binding import TRIAL_AXIS, KeyGroup
+from ipchain.scenario.reading.cell_filters import SweptVariantName
 from ipchain.scenario.reading.dropped_values import (
     DroppedValue,
     find_dropped_values,
@@ -19,7 +20,6 @@ from ipchain.scenario.reading.merging import get_at_path
 from ipchain.scenario.reading.model_settings import MODEL_KEY, find_foreign_settings, has_models
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import NOTE_PREFIX
-from ipchain.scenario.reading.sweeps import SweptVariantName
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, Node, ScalarNode
 

@@ -34,6 +34,7 @@ _EXAMPLES: Final[Mapping[ScalarName, str]] = {
     "party-or-office": "PARTY",
     "new-right": "RIGHT",
     "name": "NAME",
+    "axis-cell": "raft",
     "yes-no": "yes",
     "whole": "3",
     "duration": "10 s",
@@ -52,7 +53,7 @@ def describe_key(key: Key, scope: str) -> list[str]:
 
 def format_key_example(key: Key, scope: str) -> str:
     """Format a key with an example value."""
-    return f"{to_name(scope, key.name)}: {format_example(key.shape)}"
+    return f"{to_name(scope, key.name)}: {key.example or format_example(key.shape)}"
 
 
 def format_example(shape: Shape) -> str:

@@ -36,6 +36,7 @@ from ipchain.scenario.reading.dropped_values import (
 from ipchain.scenario.reading.long_forms import get_group_shape, get_item_shape, is_roster, lists_groups, to_long_form
 from ipchain.scenario.reading.model_settings import MODEL_KEY, find_foreign_settings, has_models
 from ipchain.scenario.reading.named_rules import NAMED_RULES
+from ipchain.scenario.reading.office_keys import find_twin_key
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.party_lists import expand_parties
 from ipchain.scenario.reading.reader import NOTE_PREFIX
@@ -336,11 +337,14 @@ class Merger:
                 entry = _find_same_key(group, key, shape)
                 if entry is None or key in new_names:
                     continue
+                is_twin = isinstance(shape, KeyGroup) and find_twin_key(shape, new_key.text) is shape.find_key(key)
                 if key not in _TEXT_KEYS:
                     if (*path, key) in self._changed_paths:
                         continue
                     dropped = [DroppedValue((*path, key), entry.key.spot)]
-                    self._report_replaced(dropped, (*path, new_key.text), new_key.spot, "The two exclude each other.")
+                    if not is_twin:
+                        advice = "The two exclude each other."
+                        self._report_replaced(dropped, (*path, new_key.text), new_key.spot, advice)
                 group = remove_key(group, entry.key.text)
         return group
 

@@ -22,6 +22,7 @@ from ipchain.scenario.reading.binding import (
     TaggedGroup,
     Variants,
 )
+from ipchain.scenario.reading.office_keys import list_twin_names
 from ipchain.scenario.reading.reader import KEYS_WITHOUT_VARIANTS
 from ipchain.scenario.reading.translation import VARIANTS
 from ipchain.scenario.sections.metric_words import ALL_METRICS
@@ -57,20 +58,21 @@ def _describe_shape(shape: Shape) -> Json:
             forms = filter(None, (shape.scalar_shape, shape.list_shape, shape.mapping_shape))
             return {part: syntax for form in forms for part, syntax in _describe_shape(form).items()}
         case KeyGroup():
-            return _describe_group(shape.name, shape.fields, find_main_key(shape))
+            return _describe_group(shape, shape.fields, find_main_key(shape))
         case TaggedGroup():
-            return _describe_group(shape.name, (*shape.common_keys, *shape.keywords), find_main_key(shape))
+            return _describe_group(shape, (*shape.common_keys, *shape.keywords), find_main_key(shape))
         case Variants():
             variable_keys = [key for key in VARIANTS.fields if key.name not in KEYS_WITHOUT_VARIANTS]
-            return _describe_group(VARIANTS.name, variable_keys)
+            return _describe_group(VARIANTS, variable_keys)
         case _:
             assert_never(shape)
 
 
-def _describe_group(scope: str, keys: Sequence[Key], main_key: Key | None = None) -> Json:
+def _describe_group(shape: KeyGroup | TaggedGroup, keys: Sequence[Key], main_key: Key | None = None) -> Json:
     """Describe a group. A bare value in its place belongs to `main_key`."""
     fields = {key.name: _describe_shape(key.shape) for key in keys}
-    group: Json = {"key": _describe_terms(scope, fields), "fields": fields}
+    twin_names = {key.name: list_twin_names(shape, key) for key in keys}
+    group: Json = {"key": _describe_terms(shape.name, fields, twin_names), "fields": fields}
     if main_key is not None:
         group["impliedKey"] = main_key.name
     return group
@@ -85,10 +87,13 @@ def _describe_spellings(shape: Scalar | OneOf) -> Json:
     return spellings
 
 
-def _describe_terms(scope: str, ids: Collection[str]) -> Json:
+def _describe_terms(scope: str, ids: Collection[str], twin_names: Mapping[str, list[str]] | None = None) -> Json:
     """List each of these words that has other spellings as its id, its name, and whatever else is accepted."""
     terms: dict[str, list[str]] = {}
     for term in TERMS:
         if term.scope == scope and term.id in ids:
             terms.setdefault(term.id, [term.id, to_name(scope, term.id)]).extend(term.synonyms)
+    for key, names in (twin_names or {}).items():
+        if names:
+            terms.setdefault(key, [key, key]).extend(names)
     return {"terms": list(terms.values())} if terms else {}

@@ -304,3 +304,16 @@ def test_the_cells_beside_a_single_troubled_one_are_not_listed_by_name():
 
     said = pattern("compared.here-not-there", there=wording("compared.other-cells"))
     assert said.fullmatch(build_comparison_answer(summary).sentences[0].en).groups()[-2:] == ("6", "runs")
+
+
+def test_equal_metrics_are_not_listed_among_tentative_differences():
+    text = "ipchain: 1\noffices: 4\nduration: 6 s\nload: {rate: 1/s, until: 3 s}\nsweep: {consensus: [raft, pbft]}\n"
+    summary = summarize_comparison(
+        comparison(f"{text}compare: {{seeds: 1-3, metrics: [payload_bytes_per_entry, availability]}}")
+    )
+    (tentative,) = english(summary.answer.tentative)
+    (equal,) = english(summary.answer.list_firm_differences())
+    same = wording("compared.same", figures="@").partition("@")[2]
+    assert same in equal
+    assert same not in tentative
+    assert wording("word-figure.bytes_per_final") in tentative

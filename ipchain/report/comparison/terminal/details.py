@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 from ipchain.report.comparison.answer import build_comparison_answer
+from ipchain.report.comparison.contrasts import find_seed_shortfall
 from ipchain.report.comparison.leading import get_second_estimator
 from ipchain.report.comparison.outliers import describe_cell_outliers
 from ipchain.report.comparison.qualifications import describe_cell_requests
@@ -52,7 +53,10 @@ def format_statistics(view: ComparisonView) -> Iterator[Block]:
     summary = view.summary
     language = view.words.language
     yield from _format_requests(summary)
-    yield from format_metric_tables(summary.metrics, summary.name_baseline(), summary.confidence)
+    lacks_seeds = find_seed_shortfall(summary) is not None
+    yield from format_metric_tables(
+        summary.metrics, summary.name_baseline(), summary.confidence, lacks_seeds=lacks_seeds
+    )
     yield from (HangingLine("  ", StyledText(note, "faint")) for note in list_assumptions(summary))
     yield BLANK
 
@@ -65,7 +69,9 @@ def format_statistics(view: ComparisonView) -> Iterator[Block]:
     yield BLANK
 
 
-def format_metric_tables(metrics: Iterable[MetricSummary], baseline: str, confidence: float) -> Iterator[Block]:
+def format_metric_tables(
+    metrics: Iterable[MetricSummary], baseline: str, confidence: float, *, lacks_seeds: bool = False
+) -> Iterator[Block]:
     """Yield a table for each metric with a row for each cell, and below it the differences from the baseline."""
     interval_heading = f"{100 * confidence:g} % interval"
     for metric in metrics:
@@ -78,7 +84,9 @@ def format_metric_tables(metrics: Iterable[MetricSummary], baseline: str, confid
             yield HangingLine("    ", StyledText(sentence, "doubt"))
         if metric.differences:
             difference_headings = (f"minus {baseline}", "pairs", "mean difference", interval_heading, "p, adjusted")
-            rows = [format_difference_row(metric, difference) for difference in metric.differences]
+            rows = [
+                format_difference_row(metric, difference, lacks_seeds=lacks_seeds) for difference in metric.differences
+            ]
             yield BLANK
             yield _build_number_table(difference_headings, rows)
         yield BLANK
