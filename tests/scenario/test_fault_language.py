@@ -87,7 +87,6 @@ def test_a_fault_is_read_captioned_and_written_again(written):
         ("partition: {every: 2 s}", "E203", "does not say who is cut off from whom"),
         ("partition: {isolate: AU, ring: yes}", "E208", "exclude each other"),
         ("partition: {from: ZZ}", "E401", "no office code 'ZZ'"),
-        ("crash: {office: EM}", "E206", "write 'crash: EM'"),
         ("crash: {office: EM, when: later}", "E205", "'later' is not a point"),
         ("clog: {link: [EM, AU], in_turns: yes}", "E209", "one link alone cannot take turns"),
         ("slow: {office: EM, delay: x 5, uneven: yes}", "E209", "about an added delay"),

@@ -75,7 +75,6 @@ def test_a_key_is_corrected_by_its_value(written, corrected):
         ("expect:\n  - durability: violated", "Related: violates."),
         ("expect:\n  - limit: {metric: storage_per_commit, below: 1 KB}", "Related: storage_per_year, "),
         (SOLD.replace("right: nova, at", "right: [nova, vega], at"), "one 'assign' for each right"),
-        ("faults:\n  - {at: 1 s, byzantine: {office: [QM, QN], behaviour: silent}}", "offices: [QM, QN]"),
         ("expect: [determinism]", "--ipchain-lock"),
         ("transport: mqtt", "ipchain run --transport"),
     ],

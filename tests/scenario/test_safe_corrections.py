@@ -56,7 +56,7 @@ def test_an_edit_comes_from_the_only_choice_of_a_suggestion_whatever_its_wording
         ("expect:\n  - agreement: true", "expect:\n  - always: agreement"),
         ("expect:\n  - commit_latency: {below: 5 s}", LIMIT % "commit_latency, below: 5 s"),
         ("expect:\n  - at_end: {converged: true}  # all", "expect:\n  - eventually: {converged: all}  # all"),
-        ("expect:\n  - eventually: converged", "expect:\n  - eventually: {converged: all}"),
+        ("expect:\n  - eventually: leader", "expect:\n  - eventually: {leader: any}"),
         (
             PROPOSED % "expel-office" + "expect:\n  - at_end: {proposal: m, outcome: rejected}",
             PROPOSED % "expel-office" + "expect:\n  - decision: {proposal: m, is: rejected}",

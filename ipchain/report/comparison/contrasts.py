@@ -98,7 +98,7 @@ class VariantContrast:
     load_dependent_metrics: tuple[MetricSummary, ...] = ()
 
     def split_by_significance(self) -> tuple["VariantContrast", ...]:
-        """Separate the significant shifts and equal metrics from the tentative shifts, so that no sentence mixes them."""
+        """Separate the tentative shifts from all else, so that no sentence mixes them."""
         significant_shifts = tuple(shift for shift in self.shifts if shift.is_significant)
         tentative_shifts = tuple(shift for shift in self.shifts if not shift.is_significant)
         if not tentative_shifts or not (significant_shifts or self.equal_metrics):

@@ -13,7 +13,7 @@ them, and the JSON Schema and the workbench describe them.
 from dataclasses import replace
 from typing import Final
 
-from ipchain.foundation.vocabulary import to_id
+from ipchain.foundation.vocabulary import list_spellings, to_id
 from ipchain.scenario.reading.binding import (
     OFFICES,
     Key,
@@ -64,11 +64,12 @@ def find_parent_key(shape: Shape | None, name: str) -> Key | None:
     return next((key for key in shape.keywords if has_subkey(key, name)), None)
 
 
-def list_lone_keys(shape: Shape) -> list[Key]:
+def list_lone_names(shape: Shape) -> list[str]:
     """List the keys that may be written in place of their group, and then apply to all offices."""
     if not isinstance(shape, KeyGroup) or any(key.is_required for key in shape.fields):
         return []
-    return [key for key in shape.fields if key.shape == OFFICES and key.name not in _TWINS]
+    keys = (key for key in shape.fields if key.shape == OFFICES and key.name not in _TWINS)
+    return [name for key in keys for name in list_spellings(shape.name, key.name)]
 
 
 def move_to_declared_key(entry: Entry, node: MapNode, shape: Shape) -> Entry:
