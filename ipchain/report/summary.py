@@ -118,7 +118,9 @@ class Differs(Struct, frozen=True):
     """How this run differs from an earlier one of the same name and seed, so that it got a folder of its own."""
 
     folder: str
-    what: Annotated[tuple[str, ...], Meta(description="fields of made_from; or code, inputs, ended, trace, unreadable")]
+    what: Annotated[
+        tuple[str, ...], Meta(description="fields of made_from; or code, inputs, environment, ended, trace, unreadable")
+    ]
 
 
 class Evidence(Struct, frozen=True):
@@ -372,6 +374,11 @@ class Summary(Struct, frozen=True, kw_only=True):
         if self.answer is None:
             return bool(self.broken_guarantee_ids)
         return self.answer.register != "whole"
+
+    @property
+    def untested_invariants(self) -> tuple[str, ...]:
+        """The names of the built-in invariants that were not tested, although there was something to check."""
+        return tuple(check.printed_name for check in self.checks if check.gave_up)
 
     @property
     def broken_guarantee_ids(self) -> tuple[str, ...]:
