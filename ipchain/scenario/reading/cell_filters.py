@@ -152,23 +152,23 @@ def _list_texts(node: Node) -> list[str]:
 def _find_setting(variant: Node, keys: Sequence[str]) -> _Setting | None:
     """Find the value that a variant has at a path, whose first key is the axis."""
     tree = MapNode(variant.spot, (Entry(ScalarNode(variant.spot, keys[0]), variant),))
-    node: Node | None = tree
+    node: Node = tree
     shape: Shape | None = TOP_LEVEL_KEYS
     for key in translate_path(expand_path(tree, keys))[0]:
         if isinstance(node, ListNode) and isinstance(get_item_shape(shape), KeyGroup | TaggedGroup):
-            node = next(
-                (item for index, item in enumerate(node.items) if key in {str(index), get_text(item, "id")}), None
-            )
+            items = (item for index, item in enumerate(node.items) if key in {str(index), get_text(item, "id")})
+            child = next(items, None)
             shape = get_item_shape(shape)
         else:
             group = to_long_form(node, shape)
             if not isinstance(group, MapNode):
                 return None
             twin = find_twin_key(shape, key) if isinstance(shape, KeyGroup) else None
-            node = group.get(key) or (group.get(twin.name) if twin else None)
+            child = group.get(key) or (group.get(twin.name) if twin else None)
             shape = find_child_shape(shape, key)
-        if node is None:
+        if child is None:
             return None
+        node = child
     return node, shape
 
 
