@@ -11,8 +11,8 @@ from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.loader import load_all_cells, parse
 from ipchain.scenario.reading import implied_keys
 from ipchain.scenario.reading.repair import list_correctable_errors, rewrite_with_corrections
-from tests.scenario.test_correction_property import build_mutant
 from tests.support.cli.commands import ipchain
+from tests.support.scenario.mistyped_scenarios import build_mutant
 from tests.support.scenario.pasted_corrections import meaning_of
 
 HEAD = "ipchain: 1\ntitle: Implied\noffices: [EM, GB, JP]\n"

@@ -14,6 +14,7 @@ from ipchain.simulator.virtual.world import SimulatedWorld
 from tests.campaigns import lasting_faults
 from tests.support.checkers.standstills import hang_restart, quarantine_sound_store, stop_ledger, stop_link
 from tests.support.plugins.own_code import EXAMPLE
+from tests.support.wording.sentences import pattern, wording
 
 pytestmark = pytest.mark.slow
 
@@ -210,7 +211,7 @@ def test_an_overdue_office_outside_the_core_is_not_tested():
     faults = [CRASH_AFTER_WRITE, {"at": "25 s", "loss": {"office": "JP", "share": "30 %"}}]
     result = run(LOADED | {"faults": faults}, hang_restart)
     assert result.ok
-    assert "JP has been due back" in find(result, LIVENESS).observed
+    assert pattern("observed.agree.absent-excused", office="JP").search(find(result, LIVENESS).observed)
 
 
 @pytest.mark.parametrize("seed", range(1, 7))
@@ -289,7 +290,7 @@ def test_the_rules_of_hotstuff_are_not_tested_in_part_beside_a_byzantine_office(
 def test_an_expectation_of_those_rules_holds_and_names_the_omission():
     result = run(WITH_BYZANTINE | {"expect": ["protocol-rules"]})
     assert result.ok
-    assert "not locks and finality" in find(result, "protocol-rules").observed
+    assert wording("observed.hotstuff.votes-only") in find(result, "protocol-rules").observed
 
 
 def test_refusals_long_after_a_repair_fail_the_run():

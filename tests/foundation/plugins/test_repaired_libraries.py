@@ -10,6 +10,7 @@ import pytest
 
 from tests.support.paths import ROOT
 from tests.support.plugins.own_code import command, small_in
+from tests.support.wording.sentences import pattern
 
 pytestmark = pytest.mark.slow
 
@@ -65,7 +66,8 @@ def test_each_change_of_a_library_gets_its_verdict_and_names_the_earlier_folder(
         results.append(command(f"run {target} --allow-code", tmp_path))
 
     assert [code for code, _ in results] == [1, 0, 0, 1]
-    assert "differs from filing-1 in something that a plugin uses" in " ".join(results[1][1].split())
+    assert pattern("run-differences.environment").search(" ".join(results[1][1].split()))
+    assert "filing-1" in results[1][1]
     summary = json.loads((tmp_path / "runs/filing-1-3/summary.json").read_text())
     assert summary["differs"] == {"folder": "filing-1-2", "what": ["environment"]}
 

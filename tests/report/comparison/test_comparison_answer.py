@@ -194,7 +194,7 @@ def test_the_split_is_first_and_last_on_the_terminal_and_in_every_file(tmp_path,
     assert f"trusting {wording('ledger-outcome.forks')} wary {wording('ledger-outcome.works')}" in print_command(run)
     for command in (run, f"{run} -q", "compare runs/lies"):
         assert print_command(command).endswith(SPLIT)
-    assert f"{SPLIT} SPLIT 1 of 2 results" in print_command(f"{run} healthy")
+    assert f"{SPLIT} lies: not tested: protocol-rules, liveness SPLIT 1 of 2" in print_command(f"{run} healthy")
     folder = tmp_path / "runs/lies"
     assert json.loads((folder / "summary.json").read_bytes())["answer"]["sentences"][0]["en"] == SPLIT
     assert SPLIT in (folder / "summary.md").read_text().splitlines()[2]

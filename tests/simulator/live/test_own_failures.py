@@ -1,5 +1,6 @@
 """A live run tells its own failures from the offices'. Processes are killed at moments of the run, not of the wall."""
 
+import asyncio
 import os
 import signal
 import threading
@@ -259,3 +260,17 @@ def test_two_restarts_that_fall_together_start_the_office_once():
     world.run(stop_if_unnoticed)
 
     assert "US" in executed
+
+
+def test_a_process_that_never_reports_its_final_state_is_named(processes, monkeypatch, tmp_path, capsys):
+    async def hang(*_arguments):
+        await asyncio.Event().wait()
+
+    monkeypatch.setattr(RemoteOffice, "fetch_final_state", hang)
+    monkeypatch.setattr("ipchain.simulator.live.processes.run._SHUTDOWN_TIMEOUT_S", 0)
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "filing.ipchain.yaml").write_text(SCENARIO.replace("duration: 1 h", "duration: 5 s"))
+
+    assert main(["run", "filing.ipchain.yaml", "--transport", "mqtt", "--speed", "10"]) == 4
+    assert "final state" in capsys.readouterr().err
+    assert processes.forked

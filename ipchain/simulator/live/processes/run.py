@@ -12,6 +12,7 @@ from pathlib import Path
 from tempfile import mkdtemp
 from typing import Final, Protocol
 
+from ipchain.errors import ComputerError
 from ipchain.foundation.names import SECOND, Micros
 from ipchain.foundation.trace import Listeners, Trace
 from ipchain.node.clock import RunClock
@@ -47,6 +48,15 @@ class RemoteParticipant(Protocol):
 
     async def close(self) -> None:
         """Fetch what they have left to report, and end them."""
+
+
+async def _close_in_turn(groups: Sequence[Sequence[RemoteParticipant]]) -> None:
+    try:
+        async with asyncio.timeout(_SHUTDOWN_TIMEOUT_S):
+            for group in groups:
+                await asyncio.gather(*(remote.close() for remote in group))
+    except TimeoutError:
+        raise ComputerError(f"a process did not report its final state within {_SHUTDOWN_TIMEOUT_S} s") from None
 
 
 class ProcessRun(RealTimeRun):
@@ -97,9 +107,7 @@ class ProcessRun(RealTimeRun):
                 for remote in remotes:
                     remote.start()
                 end_reason = await self._run_until_end()
-                async with asyncio.timeout(_SHUTDOWN_TIMEOUT_S):
-                    for group in groups:
-                        await asyncio.gather(*(remote.close() for remote in group))
+                await _close_in_turn(groups)
         except asyncio.CancelledError:
             return "interrupted"  # during set-up, or a second time during shutdown
         return end_reason
