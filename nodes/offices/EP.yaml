@@ -30,7 +30,7 @@ registers:
         article: EPC Art. 99(1)}
     protection:
       term: {value: 20 years, source: EPC (German text), as_of: 2009-07-02, confidence: verified,
-        article: EPC Art. 63(1), note: the national patents that a grant gives are not modelled}
+        article: EPC Art. 63(1)}
       renewable: {value: no, source: EPC (German text), as_of: 2009-07-02, confidence: inferred,
         article: EPC Art. 63(2), note: Art. 63(2) leaves extensions to the states}
     challenges:
