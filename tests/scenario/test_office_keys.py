@@ -64,7 +64,7 @@ FAULTS_WITHOUT_OFFICE = {
     "relay": "it strikes a link between ledgers",
     "chaos": "it draws its offices at random",
 }
-SELECTIONS = ["QM", "[QM, QN]", "leader", "minority", "random 1", "all"]
+SELECTIONS = ["QM", "[QM, QN]", "leader", "follower", "minority", "random 1", "all"]
 EXCEPTIONS = {
     **{("byzantine", role): "only invented offices may be Byzantine" for role in ("minority", "random 1", "all")},
     **{("key", selection): "a key belongs to one named office" for selection in SELECTIONS[1:]},
@@ -93,6 +93,12 @@ def test_every_fault_takes_every_selection_under_both_keys(kind, schema):
             assert fault.what.coalition == ("QM",)
         else:
             assert read(texts[0]).faults == read(texts[1]).faults, selection
+
+
+def test_a_number_of_byzantine_offices_stands_under_both_keys(schema):
+    text = write_fault("byzantine", "office", "2")
+    validate(schema, text)
+    assert read(text).faults == read(write_fault("byzantine", "offices", "2")).faults
 
 
 @pytest.mark.parametrize("kind", ["slow", "lose", "garble", "clog", "duplicate", "reorder"])

@@ -25,7 +25,7 @@ from ipchain.scenario.reading.binding import (
     TaggedGroup,
     has_subkey,
 )
-from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, ScalarNode
+from ipchain.scenario.yaml.tree import Entry, ListNode, MapNode, get_text
 
 ISOLATE: Final = "isolate"
 """The subkey that may stand in place of its fault."""
@@ -81,14 +81,15 @@ def move_to_declared_key(entry: Entry, node: MapNode, shape: Shape) -> Entry:
     if not isinstance(shape, KeyGroup):
         return entry
 
-    # A group that declares both twins takes a list under one, and a role under the other.
+    # A group that declares both twins takes a list or a number under one, and a role under the other.
     twin = find_twin_key(shape, name)
     if twin is None or shape.find_key(name) is None or node.get(twin.name) is not None:
         return entry
+    text = get_text(node, name)
     if isinstance(twin.shape, Scalar):
-        fits_twin = isinstance(entry.value, ScalarNode) and to_id("role", entry.value.text) == "leader"
+        fits_twin = to_id("role", text.lower()) in {"leader", "follower"}
     else:
-        fits_twin = isinstance(entry.value, ListNode)
+        fits_twin = isinstance(entry.value, ListNode) or text.isdecimal()
     return Entry(replace(entry.key, text=twin.name), entry.value) if fits_twin else entry
 
 
