@@ -124,6 +124,7 @@ def test_the_property_finds_a_wrong_implied_value(monkeypatch):
         ("at_office", (f"at: 2026-03-02, {FILING}", f"at: 2036-01-07, {RENEWAL}", f"at: 2027-03-02, {EXTENSION}")),
         ("at_office", (f"id: filing, {FILING}", RENEWAL, f"after: filing, {EXTENSION}")),
         ("territory", (FILING, EXTENSION, "license: {right: nova, at_office: JP, to: Bob}")),
+        ("territory", (FILING, "license: {right: nova, at_office: GB, to: Bob}", EXTENSION)),
         ("from", (FILING, SALE, "assign: {right: nova, to: Cyril}")),
         ("from", (FILING, "assign: {right: nova, to: Bob, share: 50 %}", "license: {right: nova, to: Cyril}")),
         ("from", (FILING, "license: {right: nova, to: Bob, sublicence: yes}", "license: {right: nova, to: Cyril}")),
@@ -155,6 +156,27 @@ def test_implied_parties_that_differ_by_a_typing_error_must_be_listed(first, sec
     text = write_story(FILING.replace("Ann", first), SALE.replace("Bob", second))
     assert [(error.code, error.edits) for error in list_errors(text)] == [("E402", ())]
     assert list_errors(f"{text}parties: [{first}, {second}]\n") == []
+
+
+@pytest.mark.parametrize(("first", "second"), [("Acme Ltd", "Acme"), ("Acme", "ACME Ltd."), ("Ann Lee", "Lee")])
+def test_an_implied_party_that_may_be_short_for_another_must_be_listed(first, second):
+    text = write_story(FILING.replace("Ann", first), f"assign: {{right: nova, from: {second}, to: Bob}}")
+    assert [(error.code, error.edits) for error in list_errors(text)] == [("E402", ())]
+    assert list_errors(f"{text}parties: [{first}, {second}, Bob]\n") == []
+
+
+@pytest.mark.parametrize("name", ["GB", "Japan", "EUIPO", "QM"])
+def test_an_office_is_a_party_only_if_it_is_listed(name):
+    text = write_story(FILING, f"license: {{right: nova, to: {name}}}")
+    assert [(error.code, error.edits) for error in list_errors(text)] == [("E402", ())]
+    assert list_errors(f"{text}parties: [Ann, {name}]\n") == []
+
+
+def test_setting_a_key_of_an_implied_party_keeps_the_others():
+    text = write_story(FILING, SALE)
+    assert meaning_of(text, "parties.Ann.home=JP") == meaning_of(f"{text}parties: [Ann, Bob]", "parties.Ann.home=JP")
+    for override in ("parties.Anne.home=JP", "parties=[Ann]"):
+        assert [problem.code for problem in parse(text, "x", overrides=[override])[1]] == ["E402"]
 
 
 @pytest.mark.parametrize("addition", ["parties: [Ann]", "expect: [{at_end: {right: nova, owner: Cyril}}]"])
