@@ -12,6 +12,7 @@ from ipchain.scenario.describing.explain import explain_word
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.scenario.parts import split_by_ledger
+from ipchain.sentences.translation import translate_message
 from ipchain.simulator.runner import run
 from tests.support.cli.commands import ipchain, write
 
@@ -189,6 +190,25 @@ def test_bare_dates_beside_a_jump_stay_jumps():
     assert not load(SAME_DAY.replace(" 09:00", "").replace(" 11:00", "") + "  - jump: 1 year\n").clock.is_dated
 
 
+@pytest.mark.parametrize(
+    ("keys", "code"),
+    [
+        ("after: ann-flies", "E404"),
+        ("after: last", "E404"),
+        ("after: [ann-files]", "E206"),
+        ("after: ann-files, at: 2027-06-01 08:00", "E208"),
+    ],
+)
+def test_a_dated_jump_never_ignores_its_after(keys, code):
+    last_step = "  - {id: last, at: 2031-01-06 09:00, query: {right: nova-ann, at_office: EM}}\n"
+    assert find_error(f"{SAME_DAY}  - {{{keys}, jump: 2029-05-06}}\n{last_step}").code == code
+
+
+def test_a_dated_jump_may_follow_a_step_by_its_generated_id():
+    scenario = load(SAME_DAY.replace("id: ann-files\n    ", "") + "  - {after: step-1, jump: 2 days}\n")
+    assert scenario.clock.to_datetime(scenario.steps[-1].at_us) == datetime.fromisoformat("2027-03-03 09:00")
+
+
 def test_a_jump_needs_an_earlier_date():
     assert find_error(SAME_DAY + "  - jump: 2026-01-01\n").code == "E503"
     assert find_error(SAME_DAY.replace("steps:\n", "steps:\n  - jump: 1 year\n")).code == "E203"
@@ -246,3 +266,23 @@ def test_an_unknown_role_lists_the_roles():
 
 def test_explain_lists_the_values_of_a_key():
     assert "lose-last-writes  at the end the power fails" in explain_word("disk.what")
+
+
+def test_the_warning_on_a_byzantine_follower_names_the_role():
+    text = "ipchain: 1\noffices: 4\nfaults: [{at: 5 s, byzantine: {office: follower, behaviour: equivocate}}]"
+    assert any(problem.message.endswith("makes a follower Byzantine") for problem in parse(text, "x")[1])
+
+
+@pytest.mark.parametrize(
+    ("text", "beginning"),
+    [
+        ("faults: [{at: 5 s, crash: backup-node}]", "A fault also takes a role"),
+        ("expect: [{limit: {metric: lost_requests, at_most: 0}}]", "Expect 'liveness'"),
+        ("load: {rate: 1/s, count: 0}", "it submits nothing"),
+        ("load: {rate: 1/s, count: 0}", "write 1 or more"),
+    ],
+)
+def test_the_advice_has_its_chinese(text, beginning):
+    error = find_error(FOUR + text)
+    (clause,) = (clause for clause in (error.message, error.note, *error.advice) if clause.startswith(beginning))
+    assert translate_message(clause, "zh")
