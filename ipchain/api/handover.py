@@ -12,7 +12,7 @@ from itertools import count
 from typing import Any, Final, NamedTuple
 
 from ipchain.api.source_text import SourceUnavailableError, build_standalone_source
-from ipchain.api.sweep import expand_sweep
+from ipchain.api.sweep import expand_sweep, list_implied_axes
 from ipchain.errors import UsageError
 from ipchain.foundation.plugins.plugin import Kind, provide_definition
 from ipchain.scenario import model
@@ -124,7 +124,7 @@ class SuppliedPlugins:
                 )
             else:
                 overrides += _replace_model(scenario, kind, name)
-        return tuple(overrides)
+        return tuple(dict.fromkeys(overrides))  # stating an implied axis again would remove a plugin from it
 
 
 def _compare_plugins(scenario: model.Scenario, kind: Kind, names: list[str]) -> list[str]:
@@ -135,7 +135,7 @@ def _compare_plugins(scenario: model.Scenario, kind: Kind, names: list[str]) -> 
         new_variants = {name.replace("_", "-"): name for name in names}
         all_variants = dict.fromkeys((*variants_by_axis[key], *new_variants))
         overrides = [f"variants.{key}.{variant}.{field}={name}" for variant, name in new_variants.items()]
-        return [*overrides, f"compare.axes.{key}=[{', '.join(all_variants)}]"]
+        return [*list_implied_axes(scenario), *overrides, f"compare.axes.{key}=[{', '.join(all_variants)}]"]
     if len(names) == 1:
         return []
 

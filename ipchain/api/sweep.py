@@ -22,9 +22,11 @@ from ipchain.problems import (
     in_order,
 )
 from ipchain.scenario import model
+from ipchain.scenario.loader import parse_written_tree
 from ipchain.scenario.reading.sweeps import SWEEP_CONFLICT_CODE
 from ipchain.scenario.reading.translation import VARIANTS, translate_setting
 from ipchain.scenario.sections.comparison import MAX_CELLS, MAX_COMBINATIONS
+from ipchain.scenario.yaml.tree import MapNode
 from ipchain.scenario.yaml.writing import YamlData, format_inline_yaml
 from ipchain.simulator.comparisons.swept import read_stated_settings
 
@@ -80,13 +82,21 @@ def expand_sweep(
     unused_variants = read_stated_settings(scenario)[0].get("variants", {})
     variants_by_key = settings["variants"]
     assert isinstance(variants_by_key, dict), variants_by_key
-    overrides = []
+    overrides = list_implied_axes(scenario)
     for key in swept_keys:
         if key in unused_variants:
             overrides.append(removals[key])
         overrides.append(f"variants.{key}={format_inline_yaml(variants_by_key[key])}")
         overrides.append(f"compare.axes.{key}={format_inline_yaml([*variants_by_key[key]])}")
     return ExpandedSweep(tuple(overrides), tuple(warnings))
+
+
+def list_implied_axes(scenario: model.Scenario) -> list[str]:
+    """List overrides that state the axes which the file leaves implied. Setting one axis would drop the others."""
+    compare = parse_written_tree(scenario).get("compare") if scenario.compare else None
+    if scenario.compare is None or not isinstance(compare, MapNode) or compare.get("axes") is not None:
+        return []
+    return [f"compare.axes.{axis.key}={format_inline_yaml([*axis.variants])}" for axis in scenario.compare.axes]
 
 
 def _parse_values(path: object, choices: object) -> list[YamlData]:

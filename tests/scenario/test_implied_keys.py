@@ -7,6 +7,7 @@ import jsonschema
 import pytest
 from ruamel.yaml import YAML
 
+from ipchain import load
 from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.loader import load_all_cells, parse
 from ipchain.scenario.reading import implied_keys
@@ -236,6 +237,12 @@ def test_unused_variants_stay_a_single_run_and_the_warning_gives_the_line_to_add
     assert [cell.name for cell in plan.cells] == ["majority", "two-thirds", "weighted", "veto"]
     assert plan.seeds == (1, 2)
     assert "time_to_final" in [metric.metric for metric in plan.figures]
+
+
+def test_a_sweep_in_python_keeps_the_implied_axes(tmp_path):
+    path = tmp_path / "four.ipchain.yaml"
+    path.write_text(FOUR_CONSTITUTIONS + "compare: {}")
+    assert len(load(path).sweep({"network.delay": ["10 ms", "20 ms"]}).cells) == 8
 
 
 @pytest.mark.parametrize(
