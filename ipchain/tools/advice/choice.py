@@ -9,6 +9,7 @@ from functools import cache, cached_property, partial
 from itertools import islice, product
 from typing import Final, get_args
 
+from msgspec import UNSET
 from msgspec.structs import asdict, replace
 
 from ipchain.governance.power import count_fewest_to_decide
@@ -16,7 +17,7 @@ from ipchain.tools.advice import replays
 from ipchain.tools.advice.changes import find_changes, find_conflict, to_json_value
 from ipchain.tools.advice.decisions import VotingRuleEvaluator
 from ipchain.tools.advice.judge import CandidateJudge
-from ipchain.tools.advice.model import FORMAT, Advice, Change, Close, Question, Result, Row
+from ipchain.tools.advice.model import FORMAT, Advice, Change, Close, Joined, Question, Result, Row
 from ipchain.tools.advice.needs.model import CandidateDesign, Remedies, Remedy
 from ipchain.tools.advice.needs.rules import build_governance_keys
 from ipchain.tools.advice.needs.table import MIN_ADOPTED_SHARE, NEEDS, BudgetNeed, PowerNeed, SimulatedNeed, VotingNeed
@@ -191,13 +192,37 @@ class Adviser:
         for need, is_harder in product(reported_needs, (False, True)):
             changes += islice(find_changes(needs, need.name, rules, choice, is_harder=is_harder), 1)
 
+        if needs.offices("joining"):
+            founders_only = needs.with_need("joining", 0)
+            founders_choice = VotingRuleEvaluator(founders_only).choose(founders_only)
+            if founders_choice != choice:
+                changes.append(Change("joining", 0, founders_choice))
+
         conflict = () if choice else find_conflict(needs, [need.name for need in reported_needs], rules.choose)
-        close_calls = _find_close_calls(rows, choice)
-        return Question(choice=choice, rows=rows, conflict=conflict, changes=tuple(changes), close=close_calls)
+        return Question(
+            choice=choice,
+            rows=rows,
+            conflict=conflict,
+            changes=tuple(changes),
+            close=_find_close_calls(rows, choice),
+            conflict_joined=self._find_conflict_start(conflict),
+        )
+
+    def _find_conflict_start(self, conflict: Sequence[str]) -> Joined:
+        """Find the first admissions across which no rule meets the conflicting needs."""
+        joining = self._needs.offices("joining")
+        if not conflict or not joining:
+            return UNSET
+        needs = replace(self._needs, requirements={name: self._needs.requirements[name] for name in conflict})
+        earlier = (joining[:count] for count in range(len(joining)))
+        return next(
+            (joined for joined in earlier if not self._rules.choose(needs.with_need("joining", joined))), joining
+        )
 
     def _build_rule_row(self, name: str, reported_needs: Sequence[PowerNeed | VotingNeed]) -> Row:
-        electorate = self._rules.get_electorate(name)
-        keys = build_governance_keys(self._needs, name)
+        memberships = self._rules.memberships
+        electorates = [self._rules.get_electorate(name, admissions) for admissions in range(len(memberships))]
+        keys = build_governance_keys(memberships[-1], name)
         results = tuple(self._build_rule_result(name, need) for need in reported_needs)
         return Row(
             name=name,
@@ -205,7 +230,9 @@ class Adviser:
             results=results,
             settings=keys.pop("weights", {}),
             rule={key: _format_setting(value) for key, value in keys.items()},
-            fewest_to_decide=count_fewest_to_decide(electorate) if electorate.rule.quota_of == "cast" else 0,
+            fewest_to_decide=min(map(count_fewest_to_decide, electorates))
+            if electorates[0].rule.quota_of == "cast"
+            else 0,
         )
 
     def _build_rule_result(self, name: str, need: PowerNeed | VotingNeed) -> Result:
@@ -213,21 +240,24 @@ class Adviser:
         needs = self._needs
         rules = self._rules
         required = needs.requirements.get(need.name)
-        value = rules.get_metric(name, need.name)
+        admissions = rules.find_critical_membership(needs, name, need.name)
+        membership = replace(needs, members=rules.memberships[admissions].members)
+        value = rules.get_metric(name, need.name, admissions)
         to_number = float if need.unit == "share" else int
         bound = to_number(required) if isinstance(required, int | Fraction) else None
+        result = Result(need=need.name, bound=bound, joined=membership.joined if needs.offices("joining") else UNSET)
         if value is None:
-            return Result(need=need.name, reason="not-known" if bound else "", bound=bound)
+            return replace(result, reason="not-known" if bound else "")
         if not rules.violates_need(needs, name, need.name):
-            return Result(need=need.name, value=to_number(value), bound=bound)
+            return replace(result, value=to_number(value))
 
         path = replays.format_replay_path(name, need.name)
         if need.name == "adopted":
-            ballots = rules.motion_statistics.find_failing_ballots(rules.get_electorate(name))
-            self._replays[path] = replays.build_failing_motion_replay(needs, name, ballots, value)
+            ballots = rules.motion_statistics[admissions].find_failing_ballots(rules.get_electorate(name, admissions))
+            self._replays[path] = replays.build_failing_motion_replay(membership, name, ballots, value)
         else:
-            self._replays[path] = replays.build_constitution_replay(needs, name, need)
-        return Result(need=need.name, reason="misses", value=to_number(value), bound=bound, replay=path)
+            self._replays[path] = replays.build_constitution_replay(membership, name, need)
+        return replace(result, reason="misses", value=to_number(value), replay=path)
 
 
 def _find_close_calls(rows: Sequence[Row], choice: str) -> tuple[Close, ...]:

@@ -36,11 +36,13 @@ class VotingRuleEvaluator:
     """Evaluates the voting rules for one needs file. Rules and needs are identified by name.
 
     The `needs` passed to a method may differ from those of the file. `get_metric` returns a rule's metric for one need.
+    A rule must meet each need in each of the `memberships`, whose index is `admissions`: 0 for the founders.
     """
 
     def __init__(self, stated_needs: Needs) -> None:
         self._stated_needs = stated_needs
-        self.motion_statistics: Final = MotionStatistics(stated_needs)
+        self.memberships: Final = stated_needs.list_memberships()
+        self.motion_statistics: Final = [MotionStatistics(membership) for membership in self.memberships]
         self.get_electorate: Final = cache(self._build_electorate)
         self.get_metric: Final = cache(self._compute_metric)
         self._cached_power_metric = cache(self._compute_power_metric)
@@ -48,14 +50,15 @@ class VotingRuleEvaluator:
 
     def list_displayed_rules(self, choice: str) -> list[str]:
         """List the rules that the advice sheet shows. A rule that the consortium already has appears as its own."""
-        stated_needs = self._stated_needs
-        own_rule = [OWN_RULE] if stated_needs.rule else []
+        everyone = self.memberships[-1]
+        own_rule = [OWN_RULE] if everyone.rule else []
+        own_constitutions = [build_constitution(everyone, name) for name in own_rule]
         names = (
             name
             for name in dict.fromkeys((*COMMON_RULES, choice, "unanimity", LEAD_OFFICE_RULE))
             if name not in {"", OWN_RULE}
         )
-        other_rules = [name for name in names if build_constitution(stated_needs, name) != stated_needs.rule]
+        other_rules = [name for name in names if build_constitution(everyone, name) not in own_constitutions]
         return [*own_rule, *other_rules]
 
     def choose(self, needs: Needs) -> str:
@@ -77,10 +80,21 @@ class VotingRuleEvaluator:
 
     def violates_need(self, needs: Needs, name: str, need: str) -> bool:
         """Return whether the need is stated, and the rule's metric violates it or cannot be computed."""
+        return any(self._violates(needs, name, need, admissions) for admissions in _count_admissions(needs))
+
+    def find_critical_membership(self, needs: Needs, name: str, need: str) -> int:
+        """Find after how many admissions the rule first violates the need or, if it never does, is at its worst."""
+        sign = 1 if NEEDS[need].stricter_direction == "greater" else -1
+        for admissions in _count_admissions(needs):
+            if self._violates(needs, name, need, admissions) or self.get_metric(name, need, admissions) is None:
+                return admissions
+        return min(_count_admissions(needs), key=lambda count: sign * (self.get_metric(name, need, count) or 0))
+
+    def _violates(self, needs: Needs, name: str, need: str, admissions: int) -> bool:
         bound = needs.requirements.get(need)
         if not isinstance(bound, int | Fraction):
             return False
-        value = self.get_metric(name, need)
+        value = self.get_metric(name, need, admissions)
         if value is None:
             return True
         return value < bound if NEEDS[need].stricter_direction == "greater" else value > bound
@@ -110,15 +124,16 @@ class VotingRuleEvaluator:
         for votings, count in ((simplest_first, _SIMPLEST_QUOTAS), (family, 1), (family[::-1], 1)):
             yield from islice((voting.name for voting in votings if not misses(voting, "least_power")), count)
 
-    def _build_electorate(self, name: str) -> Electorate:
-        return build_electorate(build_constitution(self._stated_needs, name), "upgrade")
+    def _build_electorate(self, name: str, admissions: int) -> Electorate:
+        return build_electorate(build_constitution(self.memberships[admissions], name), "upgrade")
 
-    def _compute_metric(self, name: str, need: str) -> Fraction | None:
+    def _compute_metric(self, name: str, need: str, admissions: int = 0) -> Fraction | None:
         """Compute a rule's metric for one need; None if there are too many coalitions to count."""
+        electorate = self.get_electorate(name, admissions)
         if isinstance(NEEDS[need], PowerNeed):
             build_game = build_blocking_game if need == "fewest_to_block" else build_voting_game
-            return self._cached_power_metric(build_game(self.get_electorate(name)), need)
-        value: Fraction = getattr(self.motion_statistics, need)(self.get_electorate(name))
+            return self._cached_power_metric(build_game(electorate), need)
+        value: Fraction = getattr(self.motion_statistics[admissions], need)(electorate)
         return value
 
     def _compute_power_metric(self, game: VotingGame, need: str) -> Fraction | None:
@@ -131,6 +146,10 @@ class VotingRuleEvaluator:
         except GameTooLarge:
             return None
         return Fraction(game.smallest_blocking_size)
+
+
+def _count_admissions(needs: Needs) -> range:
+    return range(len(needs.offices("joining")) + 1)
 
 
 def _rank_by_simplicity(quota: Fraction) -> tuple[bool, bool, int]:

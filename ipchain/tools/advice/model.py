@@ -6,7 +6,7 @@ bytes, and shares between 0 and 1. The same needs and seed give the same bytes.
 
 from typing import Annotated, Final, Literal
 
-from msgspec import Meta, Struct
+from msgspec import UNSET, Meta, Struct, UnsetType
 
 from ipchain.analysis.metrics.yearly import YearlyUsage
 from ipchain.tools.advice.needs.model import LinkLimit, Remedy
@@ -16,6 +16,9 @@ FORMAT: Final = "ipchain.advice/1"
 Value = bool | int | float | tuple[str, ...]
 Reason = Literal["", "splits", "stands-still", "unsteady", "no-promise", "misses", "not-known", "unnoticed"]
 """Why a need is not met; empty if it is. `misses` means that a metric exceeds its bound."""
+
+Joined = Annotated[tuple[str, ...], Meta(description="the offices that have joined by then")] | UnsetType
+"""When a finding on the voting rule applies. Unset if no office joins, and in advice before 0.8."""
 
 
 class Result(Struct, frozen=True, kw_only=True):
@@ -27,6 +30,7 @@ class Result(Struct, frozen=True, kw_only=True):
     bound: Annotated[int | float | None, Meta(description="what the needs allow or ask for; null: anything")] = None
     replay: Annotated[str, Meta(description="the scenario file that fails for this reason")] = ""
     link_limit: Annotated[LinkLimit, Meta(description="the limit of the links without which the need is met")] = ""
+    joined: Joined = UNSET
 
 
 class Row(Struct, frozen=True, kw_only=True):
@@ -74,6 +78,7 @@ class Question(Struct, frozen=True, kw_only=True):
     conflict: Annotated[tuple[str, ...], Meta(description="needs that no row meets together; none is spare")]
     changes: tuple[Change, ...]
     close: tuple[Close, ...]
+    conflict_joined: Joined = UNSET
 
     @property
     def chosen_row(self) -> Row | None:

@@ -5,11 +5,14 @@ the chosen configuration.
 """
 
 import re
+from collections.abc import Iterator
 from fractions import Fraction
 from math import floor
 from typing import Final
 
+from ipchain.consensus.catalogue import MODELS
 from ipchain.foundation.names import MINUTE, SECOND, YEAR
+from ipchain.governance.constitution import build_electorate
 from ipchain.governance.tally import Ballots
 from ipchain.scenario.describing.portable import make_portable
 from ipchain.scenario.files import EXCLUSIONS_FOLDER, SUFFIX
@@ -21,7 +24,13 @@ from ipchain.sentences.catalogue import language_or_english
 from ipchain.sentences.sentence import Sentence
 from ipchain.tools.advice.judge import CandidateJudge, build_busy_trial, build_idle_trial
 from ipchain.tools.advice.needs.model import CandidateDesign, Needs, Remedies, ScenarioKeys, Trial
-from ipchain.tools.advice.needs.rules import MAJORITY, VotingRule, build_governance_keys, parse_rule_name
+from ipchain.tools.advice.needs.rules import (
+    MAJORITY,
+    VotingRule,
+    build_constitution,
+    build_governance_keys,
+    parse_rule_name,
+)
 from ipchain.tools.advice.needs.table import NEEDS, PowerNeed, VotingNeed, advice_sentence
 from ipchain.tools.advice.needs.trials import (
     START_US,
@@ -38,6 +47,7 @@ from ipchain.tools.advice.needs.trials import (
 from ipchain.tools.advice.trial_runs import NeedOutcome
 
 CHOICE_FILE: Final = "choice.yaml"
+_ADMISSIONS_PER_MINUTE: Final = 3
 
 
 def format_replay_path(row: str, need: str) -> str:
@@ -163,22 +173,32 @@ def build_failing_motion_replay(needs: Needs, name: str, ballots: Ballots, share
 
 
 def build_chosen_scenario(needs: Needs, candidate: CandidateDesign, remedies: Remedies, constitution: str) -> str:
-    """Build a scenario of the chosen configuration for users to extend: the members' filings, and one at the start."""
+    """Build a scenario of the chosen configuration for users to extend: the members' filings, and one at the start.
+
+    On a single ledger, the offices that join later are admitted one by one, with the votes that the advice assumed.
+    A central database cannot change its members while it runs, so it has them all from the start.
+    """
     filings = {office: needs.filings_per_year[office] for office in needs.members if needs.filings_per_year[office]}
     minutes_for_20_filings = 20 * YEAR // MINUTE // (sum(filings.values()) or 1)
     minutes = min(max(minutes_for_20_filings, 1), 5)
-    keys = {
-        "duration": f"{minutes} min",
-        **build_ledger_keys(needs, Trial(candidate.model, candidate.full_scope, "busy", remedies)),
-    }
+    joining = () if candidate.is_linked else needs.offices("joining")
+    minutes = max(minutes, 1 + len(joining) // _ADMISSIONS_PER_MINUTE)
+    trial = Trial(candidate.model, candidate.full_scope, "busy", remedies, has_joiners=bool(joining))
+    keys = {"duration": f"{minutes} min", **build_ledger_keys(needs, trial)}
     if not candidate.is_linked:  # the constitution is that of all members, and no one ledger has them all
-        keys["governance"] = keys.get("governance", {}) | build_governance_keys(needs, constitution)
+        keys["governance"] = keys.get("governance", {}) | build_governance_keys(
+            needs.list_memberships()[-1], constitution
+        )
     if candidate.has_witness:
         keys["witness"] = {"every": format_duration(needs.get_int("rewrite_noticed"))}
     keys |= {
         "network": build_network_keys(needs),
         **build_first_filing(needs.right_kinds[needs.find_largest_member()], needs.find_largest_member()),
     }
+    if joining and MODELS[candidate.model].next_epoch is not None:
+        keys["governance"]["members"] = list(needs.members)
+        keys["consensus"].setdefault("members", sorted(needs.members))
+        keys["steps"] += _build_admissions(needs, constitution)
 
     until_us = minutes * MINUTE - 15 * SECOND
     if filings:
@@ -189,10 +209,21 @@ def build_chosen_scenario(needs: Needs, candidate: CandidateDesign, remedies: Re
     return _format_scenario(needs, describe_candidate(candidate.name), keys | {"built_in": "on"}, needs.seed)
 
 
+def _build_admissions(needs: Needs, name: str) -> Iterator[ScenarioKeys]:
+    """Yield the steps that admit each joining office, with the consent of all that have a vote by then."""
+    proposer = needs.find_largest_member()
+    for office, membership in zip(needs.offices("joining"), needs.list_memberships(), strict=False):
+        motion = f"admit-{office.lower()}"
+        voters = build_electorate(build_constitution(membership, name), "admit-office").eligible_voters
+        yield {"id": motion, "propose": {"at_office": proposer, "decision": "admit-office", "office": office}}
+        yield {"vote": {"proposal": motion, "ballots": dict.fromkeys(voters, "yes")}, "expect": "adopted"}
+
+
 def _describe_failure(needs: Needs, row: str, need: str) -> Sentence:
-    return advice_sentence(
-        "replay-title", name=describe_candidate(row), need=NEEDS[need].describe(needs.requirements[need])
-    )
+    missed = NEEDS[need].describe(needs.requirements[need])
+    if needs.joined:
+        missed = advice_sentence("after-joining", finding=missed, office=needs.joined[-1])
+    return advice_sentence("replay-title", name=describe_candidate(row), need=missed)
 
 
 def _format_scenario(needs: Needs, title: Sentence, keys: ScenarioKeys, seed: int) -> str:

@@ -155,14 +155,17 @@ def rule_of(row, filings):
 
 def against_quotas(file, decisions):
     """What in the advice on decisions contradicts the enumeration."""
-    consortium = Consortium(file)
     needs = {"adopted": TENTH} | {need: one for need, one in file["needs"].items() if need in {*COUNTED, "adopted"}}
-    for row in decisions.rows:
-        rule, shown = rule_of(row, file["filings"]), {one.need: one.value for one in row.results}
+    joining = list(file.get("joining", {}).items())
+    memberships = [file["filings"] | dict(joining[:count]) for count in range(len(joining) + 1)]
+    consortia = [Consortium(file | {"filings": filings}) for filings in memberships]
+    for row, (admissions, consortium) in product(decisions.rows, enumerate(consortia)):
+        rule = rule_of(row, memberships[admissions])
+        shown = {one.need: one.value for one in row.results if len(one.joined or ()) == admissions}
         figures, adopted = consortium.figures(rule), consortium.adopted(*rule)
-        if any(shown[need] != float(figures[need]) for need in COUNTED):
+        if any(shown[need] != float(figures[need]) for need in COUNTED if need in shown):
             yield f"{row.name} has other figures than {figures}"
-        if abs(shown["adopted"] - adopted) > (SAMPLED if row.settings or "lead" in row.rule else 0.001):
+        if abs(shown.get("adopted", adopted) - adopted) > (SAMPLED if row.settings or "lead" in row.rule else 0.001):
             yield f"{row.name} adopts {adopted:.3f}, not {shown['adopted']}"
         if row.name == decisions.choice and adopted < TENTH:
             yield f"{row.name} is chosen, and adopts only {adopted:.3f}"
@@ -170,7 +173,7 @@ def against_quotas(file, decisions):
             yield f"{row.name} is chosen, and has only {figures}"
     if decisions.choice != (first := next((row.name for row in decisions.rows if row.fits), "")):
         yield f"{decisions.choice} is chosen, not {first}"
-    if decisions.choice:
+    if decisions.choice or joining:  # the enumeration finds rules for one membership only
         return
     if rule := consortium.finds({need: needs[need] for need in decisions.conflict}):
         yield f"nothing is said to meet {decisions.conflict}, but {rule} does"

@@ -19,6 +19,7 @@ from ipchain.tools.advice.needs.trials import VOTING_PERIOD_US, build_comparison
 from ipchain.tools.advice.report.sheet import render_advice_page
 from ipchain.tools.advice.search import advise
 from ipchain.tools.advice.trial_runs import TrialRuns
+from tests.campaigns.drawn_needs import against_replays
 from tests.support.governance.drawn_quotas import against_quotas, drawn_votes
 
 pytestmark = pytest.mark.slow
@@ -139,3 +140,81 @@ def test_motions_counted_without_a_ledger_end_as_in_a_run(name):
     played["time_to_decide"] = run.figure("decision_time.median") * needs.voters.open_for_us / VOTING_PERIOD_US
 
     assert {need: rules.get_metric(name, need) for need in played} == pytest.approx(played, rel=0.03)
+
+
+POWER = {
+    "filings": {"DE": 70000, "FR": 90000, "ES": 50000},
+    "joining": {"MT": 800},
+    "needs": {"least_power": "30 %", "fewest_to_block": 2},
+}
+FILINGS = {
+    "filings": {"PL": 15000, "CZ": 9000, "HU": 8000},
+    "joining": {"DE": 70000},
+    "needs": {"filings_behind": "50 %"},
+}
+
+
+def test_a_need_that_no_rule_meets_after_joining_fails_the_advice():
+    advice = ipchain.advise(POWER, jobs=1)
+
+    assert (advice.fits, advice.conflict) == (False, ("least_power",))
+    assert "both before and after MT joins" in advice.answer.text()
+    assert "MT 加入前后" in advice.answer.text("zh")
+    assert "25 % after MT joins" in render_advice_page(advice.data).decode().replace("\xa0", " ")
+    assert list(against_replays(advice.data)) == []
+
+
+@pytest.mark.broad
+@pytest.mark.parametrize("faults", [{}, {"down": 1}], ids=["hub", "raft"])
+def test_the_rule_holds_in_the_chosen_scenario_after_the_admission(faults):
+    advice = ipchain.advise(FILINGS | {"needs": FILINGS["needs"] | faults}, jobs=1).data
+    two_thirds = next(one for one in advice.decisions.rows[0].results if one.need == "filings_behind")
+
+    assert (two_thirds.reason, two_thirds.value) == ("misses", pytest.approx(32 / 102))
+    assert ("joining", "two-thirds") in {(one.need, one.choice) for one in advice.decisions.changes}
+    assert list(against_replays(advice)) == []
+
+    # The founders have 31 % of the filings, so they must not decide against DE. DE with two of them may.
+    steps = ""
+    for motion, opponent, outcome in (("founders", "DE", "rejected"), ("with-de", "HU", "adopted")):
+        ballots = ", ".join(f"{code}: {'no' if code == opponent else 'yes'}" for code in ("HU", "PL", "CZ", "DE"))
+        steps += f"  - {{id: {motion}, propose: {{at_office: PL, decision: upgrade, version: {motion}}}}}\n"
+        steps += f"  - {{vote: {{proposal: {motion}, ballots: {{{ballots}}}}}, expect: {outcome}}}\n"
+    assert ipchain.run(ipchain.load_text(advice.replays["choice.yaml"].replace("\nload:\n", f"\n{steps}load:\n"))).ok
+
+
+@pytest.mark.broad
+@pytest.mark.parametrize("seed", range(1, 4))
+def test_drawn_needs_with_joining_offices_agree_with_the_coalitions(seed):
+    file = drawn_votes(seed, sizes=range(6, 9))
+    offices = list(file["filings"].items())
+    file |= {"filings": dict(offices[2:]), "joining": dict(offices[:2])}
+
+    assert list(against_quotas(file, decided(file))) == []
+
+
+def test_a_need_is_judged_between_two_admissions():
+    """Two thirds need 67 % of the filings at first and 59 % in the end, but only 30 % in between."""
+    file = {"filings": {"PL": 10, "CZ": 10, "HU": 10}, "joining": {"DE": 70, "FR": 70}}
+    two_thirds = decided(file | {"needs": {"filings_behind": "40 %"}}).rows[0]
+
+    assert [(one.value, one.joined) for one in two_thirds.results if one.reason] == [(0.3, ("DE",))]
+
+
+def test_a_joining_office_has_the_votes_that_the_own_rule_gives_it():
+    file = FILINGS | {"needs": {"least_power": "5 %"}}
+    weights = {"PL": 3, "CZ": 2, "HU": 2}
+    without_votes = decided(file | {"rule": {"model": "weighted", "weights": weights, "quota": "4/7"}}).rows[0]
+    with_votes = decided(file | {"rule": {"model": "weighted", "weights": weights | {"DE": 3}, "quota": "4/7"}})
+
+    assert [(one.need, one.value, one.joined) for one in without_votes.results if one.reason] == [
+        ("least_power", 0, ("DE",))
+    ]
+    assert (with_votes.choice, with_votes.chosen_row.settings["DE"]) == ("own-rule", "3")
+
+
+def test_an_own_quota_that_two_groups_reach_after_an_admission_is_refused():
+    founders = "filings: {PL: 3, CZ: 2, HU: 1}\nrule: {quota: 1/2}\n"
+
+    assert parse_needs(founders, "t")[0]
+    assert [problem.code for problem in parse_needs(founders + "joining: {DE: 1}", "t")[1]] == ["E611"]

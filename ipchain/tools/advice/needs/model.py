@@ -15,6 +15,7 @@ from msgspec.structs import replace
 from ipchain.consensus.catalogue import MODELS
 from ipchain.foundation.names import DAY, Micros, OfficeId
 from ipchain.governance.constitution import Constitution
+from ipchain.governance.electorate import Weights
 from ipchain.scenario.yaml.values import MAX_NAME_LENGTH
 
 ScenarioKeys = dict[str, Any]
@@ -140,7 +141,8 @@ class Needs(Struct, frozen=True, kw_only=True):
 
     `filings_per_year` covers the `members` and the offices that join later. `office_details` has the file's other keys
     for each office, and `right_kinds` the kind of right that it files. `requirements` has the needs that require
-    something, in the order of `table.NEEDS`. `validator_count` is 0 if all members are validators.
+    something, in the order of `table.NEEDS`. `validator_count` is 0 if all members are validators. `joiner_votes`
+    are the votes that the own `rule` states for offices that join later.
     """
 
     name: str
@@ -160,6 +162,7 @@ class Needs(Struct, frozen=True, kw_only=True):
     central_office: OfficeId | None = None
     bandwidth_bps: int = BANDWIDTH_BPS
     rule: Constitution | None = None
+    joiner_votes: Weights = ()
 
     def get_int(self, need: str) -> int:
         """Return the value of a need that is an integer or a boolean; 0 if it is not required."""
@@ -179,6 +182,17 @@ class Needs(Struct, frozen=True, kw_only=True):
             return needs
         offices = (*self.members, *needs.offices("joining"))
         return replace(needs, filings_per_year={office: self.filings_per_year[office] for office in offices})
+
+    @property
+    def joined(self) -> tuple[OfficeId, ...]:
+        """The members that are not founders; none, except in `list_memberships`."""
+        return tuple(office for office in self.offices("joining") if office in self.members)
+
+    def list_memberships(self) -> list["Needs"]:
+        """List these needs for the founders, and after each admission. Offices join one at a time, in file order."""
+        founders = self.members[: len(self.members) - len(self.joined)]
+        joining = self.offices("joining")
+        return [replace(self, members=founders + joining[:count]) for count in range(len(joining) + 1)]
 
     def list_offices(self, part: LedgerScope, *, has_joiners: bool = False) -> tuple[OfficeId, ...]:
         """List the offices in a scope. Offices that join later belong to the rest, not to the region."""

@@ -13,6 +13,7 @@ from ipchain.errors import UsageError
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.suggestions import format_short_list
 from ipchain.governance.constitution import Constitution, build_electorate
+from ipchain.governance.electorate import Weights
 from ipchain.governance.game import build_voting_game, find_disjoint_winning_coalitions
 from ipchain.problems import Position, Problem, ScenarioError, has_errors, in_order, truncate
 from ipchain.rights.legal_profile import Kind
@@ -46,6 +47,7 @@ from ipchain.scenario.sections.top_level import OFFICE, TOP_LEVEL_KEYS
 from ipchain.scenario.sections.voters import DELAY, SUPPORT, TURNOUT
 from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode
 from ipchain.tools.advice.needs.model import BANDWIDTH_BPS, MAX_VALIDATORS, Needs, NeedValue, VotingAssumptions
+from ipchain.tools.advice.needs.rules import OWN_RULE, build_constitution
 from ipchain.tools.advice.needs.table import NEEDS
 
 SCHEMA_ID: Final = "ipchain.needs/1"
@@ -193,6 +195,8 @@ def _build_needs(top: ParsedMapping, source: ScenarioSource, report: ProblemRepo
     seed = top.get("seed", int)
     entry_bytes = top.get("entry", int)
     central = top.get("central", str)
+    founders = [profile for profile in profiles if profile.code in members.fields]
+    rule, joiner_votes = _parse_voting_rule(top, founders, report)
     needs = Needs(
         name=source.name,
         path=source.path,
@@ -212,9 +216,11 @@ def _build_needs(top: ParsedMapping, source: ScenarioSource, report: ProblemRepo
         validator_count=read_value(_VALIDATORS, top, ReadContext(report)) or 0,
         central_office=OfficeId(central) if central else None,
         bandwidth_bps=read_value(_BANDWIDTH, top, ReadContext(report)) or BANDWIDTH_BPS,
-        rule=_parse_voting_rule(top, [profile for profile in profiles if profile.code in members.fields], report),
+        rule=rule,
+        joiner_votes=joiner_votes,
     )
 
+    _check_own_quota(needs, top, report)
     _check_size(needs, top, report)
     # If a value could not be read, an apparent contradiction may not be real.
     if not has_errors(report.problems):
@@ -248,7 +254,8 @@ def _check_members(top: ParsedMapping, members: ParsedMapping, report: ProblemRe
     rule = top.get_mapping("rule")
     weights = rule.get_mapping("weights") if rule else None
     if weights:
-        references += weights.key_positions.items()
+        joining = top.get_mapping("joining") or ParsedMapping(top.position)
+        references += ((code, place) for code, place in weights.key_positions.items() if code not in joining.fields)
 
     for code, position in references:
         if code in members.key_positions:
@@ -261,20 +268,31 @@ def _check_members(top: ParsedMapping, members: ParsedMapping, report: ProblemRe
 
 def _parse_voting_rule(
     top: ParsedMapping, members: Sequence[OfficeProfile], report: ProblemReport
-) -> Constitution | None:
-    """Parse the consortium's own voting rule like a scenario's `governance`. Return None if the file has none."""
+) -> tuple[Constitution | None, Weights]:
+    """Parse the consortium's own voting rule, if any, like a scenario's `governance`; and its votes for joiners."""
     rule = top.get_mapping("rule")
     if rule is None:
-        return None
+        return None, ()
 
     as_scenario = ParsedMapping(top.position, {"governance": rule.position}, {"governance": rule})
-    constitution = parse_governance(as_scenario, members, report).constitution
-    if rivals := find_disjoint_winning_coalitions(build_voting_game(build_electorate(constitution, "upgrade"))):
-        message = (
-            f"two groups can both reach this quota: {format_short_list(rivals[0])}; and {format_short_list(rivals[1])}"
-        )
-        report.add("E611", rule.locate_key("quota"), message, "write 'rule: majority', or a higher quota")
-    return constitution
+    governance = parse_governance(as_scenario, members, report)
+    return governance.constitution, dict(governance.candidate_votes).get("weights", ())
+
+
+def _check_own_quota(needs: Needs, top: ParsedMapping, report: ProblemReport) -> None:
+    """Report an own rule under which two separate groups can both win, before or after an admission (E611)."""
+    rule = top.get_mapping("rule")
+    if rule is None:
+        return
+
+    # Invalid offices cannot be admitted.
+    for membership in [needs] if has_errors(report.problems) else needs.list_memberships():
+        electorate = build_electorate(build_constitution(membership, OWN_RULE), "upgrade")
+        if rivals := find_disjoint_winning_coalitions(build_voting_game(electorate)):
+            groups = "; and ".join(map(format_short_list, rivals))
+            message = f"two groups can both reach this quota: {groups}"
+            report.add("E611", rule.locate_key("quota"), message, "write 'rule: majority', or a higher quota")
+            return
 
 
 def _collect_offices(

@@ -11,7 +11,9 @@ from math import isqrt
 from typing import Final, Literal
 
 from msgspec import Struct
+from msgspec.structs import replace
 
+from ipchain.governance.amendment import amend_constitution
 from ipchain.governance.constitution import (
     MODEL_NAMES,
     Constitution,
@@ -22,6 +24,7 @@ from ipchain.governance.constitution import (
     Weighted,
 )
 from ipchain.governance.electorate import Chamber, Rule, Weights, assign_one_vote_each, votes
+from ipchain.governance.motions import AdmitWithVotes
 from ipchain.scenario.reading.figures import format_exact_share
 from ipchain.tools.advice.needs.model import Needs, ScenarioKeys
 
@@ -90,18 +93,20 @@ def generate_rule_families(needs: Needs) -> Iterator[list[VotingRule]]:
 
     Quotas of all votes come before quotas of the votes cast, and equal votes before weighted ones. Quotas rise by
     single offices. Weighted quotas also rise by single votes for up to 12 members, by 1 % for up to 40, and by 5 %
-    above that or with a quorum.
+    above that or with a quorum. Each membership adds its own steps.
     """
-    member_count = len(needs.members)
+    memberships = needs.list_memberships()
     no_quorum = Fraction(0)
     bases = ((False, no_quorum), (True, Fraction(1, 2)), (True, Fraction(1, 3)), (True, no_quorum))
     for (is_of_cast, quorum), weighting in product(bases, ("offices", "square-root", "double", "filings")):
-        denominators = [3, 4, member_count]
-        if weighting != "offices":
-            denominators.append(100 if member_count <= 40 and not quorum else 20)
-            total_votes = sum(dict(_compute_weights(needs, weighting)).values())
-            if member_count <= 12 and not quorum:
-                denominators.append(total_votes)
+        denominators = {3, 4}
+        for membership in memberships:
+            member_count = len(membership.members)
+            denominators.add(member_count)
+            if weighting != "offices":
+                denominators.add(100 if member_count <= 40 and not quorum else 20)
+                if member_count <= 12 and not quorum:
+                    denominators.add(sum(dict(_compute_weights(membership, weighting)).values()))
 
         quotas = {MAJORITY}
         for denominator in denominators:
@@ -111,13 +116,32 @@ def generate_rule_families(needs: Needs) -> Iterator[list[VotingRule]]:
 
 
 def build_constitution(needs: Needs, name: str) -> Constitution:
-    """Build the constitution in which the founding members vote by the rule of this name."""
+    """Build the constitution under the rule of this name. Members that joined are admitted as the ledger does it."""
+    if not needs.joined:
+        return _build_founding_constitution(needs, name)
+
+    founders = needs.list_memberships()[0]
+    constitution = replace(_build_founding_constitution(founders, name), observers=needs.joined)
+    stated_votes = needs.joiner_votes
+    if name not in {OWN_RULE, LEAD_OFFICE_RULE}:
+        stated_votes = _compute_weights(needs, _find_rule(name).weighting)
+    for office in needs.joined:
+        own_votes = tuple(("weights", weight) for voter, weight in stated_votes if voter == office)
+        constitution = amend_constitution(constitution, AdmitWithVotes(office, own_votes))
+    return constitution
+
+
+def _find_rule(name: str) -> VotingRule:
+    return parse_rule_name(name) or next(rule for rule, short_name in _SHORT_NAMES.items() if short_name == name)
+
+
+def _build_founding_constitution(needs: Needs, name: str) -> Constitution:
     if name == OWN_RULE and needs.rule:
         return needs.rule
     if name == LEAD_OFFICE_RULE:
         return Constitution(needs.members, LeadOffice(needs.find_largest_member()))
 
-    voting = parse_rule_name(name) or next(rule for rule, short_name in _SHORT_NAMES.items() if short_name == name)
+    voting = _find_rule(name)
     model: Model
     if voting.weighting == "offices":
         model = OneOfficeOneVote()
@@ -135,12 +159,16 @@ def build_constitution(needs: Needs, name: str) -> Constitution:
 
 
 def _compute_weights(needs: Needs, weighting: str) -> Weights:
-    """Allot about a thousand votes in proportion to filings or their square root, and at least one to each member."""
-    sizes = {office: needs.filings_per_year[office] for office in needs.members}
+    """Allot about a thousand votes in proportion to filings or their square root, and at least one to each member.
+
+    The votes of offices that have yet to join are held back, so that an admission changes no other office's votes.
+    """
+    sizes = dict(needs.filings_per_year)
     if weighting == "square-root":
         sizes = {office: isqrt(filings * 10**6) for office, filings in sizes.items()}
     total_size = sum(sizes.values()) or 1
-    return votes({office: max(1, round(Fraction(_TOTAL_VOTES * size, total_size))) for office, size in sizes.items()})
+    shares = {office: Fraction(sizes[office], total_size) for office in needs.members}
+    return votes({office: max(1, round(_TOTAL_VOTES * share)) for office, share in shares.items()})
 
 
 def build_governance_keys(needs: Needs, name: str) -> ScenarioKeys:

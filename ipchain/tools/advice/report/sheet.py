@@ -7,6 +7,9 @@ recommendation, the costs, and why candidates were excluded.
 from collections.abc import Iterable, Iterator
 from typing import Final
 
+from msgspec import UNSET
+from msgspec.structs import replace
+
 from ipchain.foundation.names import HOUR
 from ipchain.report.document import blocks
 from ipchain.report.document.blocks import (
@@ -173,7 +176,10 @@ class _SheetBuilder:
         return advice_sentence("note-largest-leads", largest=advice.largest, central=central)
 
     def _list_decision_notes(self) -> Iterator[Sentence]:
-        yield advice_sentence("note-exact")
+        if self._advice.decisions.rows[0].results[0].joined is UNSET:
+            yield advice_sentence("note-exact")
+        else:
+            yield advice_sentence("note-exact-joining", offices=self._advice.offices("joining"))
         if self._advice.has_searched_rules:
             yield advice_sentence("note-adopted")
 
@@ -323,5 +329,5 @@ def _describe_candidate(advice: Advice, row: Row) -> Sentence:
 
     adopted = next((result for result in row.results if result.need == "adopted"), None)
     if adopted and row.fits:
-        return advice_sentence("adopts", row=line, share=wording.describe_need_result(adopted))
+        return advice_sentence("adopts", row=line, share=wording.describe_need_result(replace(adopted, joined=UNSET)))
     return line

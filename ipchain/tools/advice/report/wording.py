@@ -4,6 +4,8 @@ from collections.abc import Iterator
 from fractions import Fraction
 from typing import Final
 
+from msgspec import UNSET
+
 from ipchain.foundation.vocabulary import to_name
 from ipchain.sentences.amounts import Amount, Unit, format_truncated_number
 from ipchain.sentences.sentence import Count, Sentence
@@ -46,8 +48,14 @@ def _describe_conflicts(advice: Advice) -> Sentence:
     clauses = []
     for question in (advice.register, advice.decisions):
         needs = tuple(describe_need(advice, need) for need in question.conflict)
-        if needs:
-            clauses.append(advice_sentence("conflict" if len(needs) > 1 else "unmet", needs=needs))
+        if not needs:
+            continue
+        clause = advice_sentence("conflict" if len(needs) > 1 else "unmet", needs=needs)
+        if question.conflict_joined == ():
+            clause = advice_sentence("before-joining", finding=clause)
+        elif question.conflict_joined is not UNSET:
+            clause = advice_sentence("across-joining", finding=clause, office=question.conflict_joined[-1])
+        clauses.append(clause)
     if not advice.register.choice and any(map(_is_excluded_by_bandwidth, advice.register.rows)):
         return advice_sentence("nothing-fits-links", conflicts=tuple(clauses))
     return advice_sentence("nothing-fits", conflicts=tuple(clauses))
@@ -157,7 +165,7 @@ def _describe_close_call(close: Close) -> Sentence:
         "close-figure",
         name=describe_candidate(close.name),
         figure=advice_sentence(f"figure-{result.need}"),
-        value=_describe_value(result),
+        value=describe_need_result(result) if result.joined else _describe_value(result),
         bound=bound,
     )
 
@@ -253,7 +261,11 @@ def list_omitted_candidates(advice: Advice) -> tuple[Sentence, ...]:
 
 
 def describe_need_result(result: Result) -> Sentence:
-    """Describe a candidate's result for one need, and blame the links if they make it miss the need."""
+    """Describe a candidate's result for one need, with the membership or the limit of the links that causes it."""
+    if result.joined:
+        return advice_sentence("after-joining", finding=_describe_value(result), office=result.joined[-1])
+    if result.joined == () and result.reason:
+        return advice_sentence("before-joining", finding=_describe_value(result))
     if not result.link_limit:
         return _describe_value(result)
     cause = advice_sentence(f"limit-{result.link_limit}")
