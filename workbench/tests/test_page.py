@@ -26,7 +26,8 @@ from tests.support.workbench.users import BUILT_QUESTIONS, SITE, Mouse
 SHIPPED = find_scenario("cable-cut").raw.decode()
 SMALL = "ipchain: 1\ntitle: Small\noffices: [EM, FR, DE]\nduration: 20 s\n"
 ENDLESS = SMALL.replace("20 s", "20 h") + "load: [{register: {kind: trade-mark}, rate: 1 / s}]\n"
-MAX_ZIP_BYTES = 20_000_000
+MAX_ZIP_BYTES = 21_000_000
+"""Room for about ten further questions. `UNUSED` in build.py already leaves out what the page never loads."""
 BYTES_PER_QUESTION = 97_000
 """The mean that each question outside CI's sample adds to the zip."""
 

@@ -59,6 +59,7 @@ NOT_OF_THE_PAGE += ("workbench", "rows.", "short.", "settings.", "timeline", "me
 NOT_OF_THE_PAGE += ("verification.", "ask.", "but-for.", "what-changed.", "asking.", "rerun.", "summaries.")
 NOT_OF_THE_PAGE += ("check-subject.", "check-expected.", "check-observed.", "check-needs.", "check-hint.")
 NOT_OF_THE_PAGE += ("check-value.", "check-labels.", "case-note.", "value-answers.", "votes.", "majority.")
+NOT_OF_THE_PAGE += ("portfolio.",)  # see test_portfolio.py
 NOT_OF_THE_PAGE += ("run-view.", "run-nodes.", "run-timeline.", "run-measures.", "run-differences.", "progress.")
 NOT_OF_THE_PAGE += ("tile-value.", "tile-label.")  # see test_measure_tiles.py
 PAGE_KEYS = {key for key in load_catalogue("en") if not key.startswith(NOT_OF_THE_PAGE)}
