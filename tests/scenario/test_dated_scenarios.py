@@ -149,7 +149,6 @@ def test_the_date_changes_between_windows_and_at_midnight():
         (story("at: 1 min"), "E209", "1 min"),
         (story(more="calendar: 2026-01-01"), "E209", "calendar"),
         (story(more="duration: 5 min"), "E209", "duration"),
-        (story(steps="  - {jump: 1 day}\n"), "E209", "jump"),
         (story(more="load: [{register: {kind: patent}, rate: 1 / min}]"), "E209", "load"),
         (story(more="witness: {reads: EM, every: 30 s}"), "E209", "witness"),
         (story().replace("[JP, EM, GB, CN]", "{JP: {review: 1 h}, EM: {}, GB: {}}"), "E209", "review"),

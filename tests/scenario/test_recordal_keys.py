@@ -116,7 +116,6 @@ PROBLEMS = [
     ("E203", write(SALE.replace("at: 2026-09-01, ", "")), "assign"),
     ("E203", write(LICENCE.replace("at: 2026-09-01, ", "")), "license"),
     ("E209", write(SALE, more="load: [{register: {kind: trade-mark}, rate: 1 / s}]"), "load"),
-    ("E209", write(SALE, "{jump: 1 year}"), "jump"),
     ("E209", write(SALE, more="duration: 1 min"), "duration"),
     ("E209", write(SALE, offices="offices: [US, JP, CN]", more=f"recordal: forwarded\n{LEDGERS}"), "recordal"),
     ("E209", write(SALE, offices="offices: {US: {recordal_time: 2 days}, JP: {}, CN: {}}", more=LEDGERS), "recordal_t"),

@@ -143,7 +143,7 @@ def test_a_ledger_commits_exactly_if_the_rule_tolerates_the_crashed_offices(mode
         (FOUR, HUB, ["partition: {isolate: JP}"], False),
         (FOUR, HUB, ["partition: [[JP, US], [EM, GB]]"], False),
         (FOUR, HUB, ["partition: [[EM], [GB, JP, US]]"], True),
-        (FOUR, HUB, ["lose: {link: [EM, JP], share: 100 %}"], False),
+        (FOUR, HUB, ["lose: {link: [EM, JP], share: 100 %}"], True),  # loss leaves JP in the quorum: a standstill
         (FOUR, HUB, ["crash: JP", "slow: {office: EM, delay: +50 ms}"], False),
         (HEAVY, WEIGHTED, ["crash: [GB, JP]"], False),
         ("{EM: {}, GB: {}, JP: {weight: 10}, US: {}}", WEIGHTED, ["crash: JP"], True),

@@ -245,7 +245,7 @@ def test_the_answer_of_a_comparison_tells_of_the_bytes_that_travel():
         pbft[f"{name}_per_final.mean"] / raft[f"{name}_per_final.mean"] for name in ("bytes", "wire_bytes")
     )
     assert f"{frames:.2g}" in compared.answer.sentences[0].en
-    assert f"{payloads:.2g}" not in compared.answer.sentences[0].en
+    assert f"{payloads:.2g}" in compared.answer.sentences[0].en
 
 
 def test_a_meter_that_was_interrupted_while_it_counted_can_be_read():

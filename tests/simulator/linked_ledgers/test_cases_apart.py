@@ -70,6 +70,8 @@ def test_a_case_ends_as_on_one_ledger(name):
     assert broken(apart) == []
     if name in NEVER_SENT:
         assert next(iter(apart.law.crossed_steps.values())).outcome.reason == "priority-unknown"
+    elif "id: validation" in FILES[name]:  # a European patent is validated only for states of the EPO's ledger
+        assert outcome(apart, "validation") == "route-not-offered"
     elif name in SOLD_AT_WIPO:
         assert outcome(apart, "sale") == "title-elsewhere"
     else:
