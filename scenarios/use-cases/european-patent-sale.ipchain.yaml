@@ -44,4 +44,4 @@ expect:
   - {id: one-owner, always: one-owner, workstream: regulation}
 ask:
   legal_effect: sale
-  but_for: [registers=separate]
+  but_for: [registers=separate, central=EP]
