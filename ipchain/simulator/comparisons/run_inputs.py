@@ -16,7 +16,6 @@ from functools import cache
 from importlib.util import find_spec
 from pathlib import Path
 from typing import Any, Final
-from uuid import uuid4
 
 from msgspec import Struct
 
@@ -75,12 +74,12 @@ def _list_packages(plugin: Plugin) -> set[str]:
     return {entry_point.module.partition(".")[0]} if entry_point else set()
 
 
-def _identify_package(name: str) -> _Stamps | str:
-    """Return the package's stamps, or a unique value if its files no longer describe the code in this process."""
+def _identify_package(name: str) -> _Stamps:
+    """Return the package's stamps. If its files have changed since the import, those of the import come first."""
     stamps = _stamp_package(name)
     if name not in sys.modules or name not in _STAMPS_AT_IMPORT:
         _STAMPS_AT_IMPORT[name] = stamps
-    return stamps if stamps == _STAMPS_AT_IMPORT[name] else uuid4().hex
+    return stamps if stamps == _STAMPS_AT_IMPORT[name] else [*_STAMPS_AT_IMPORT[name], *stamps]
 
 
 def _stamp_package(name: str) -> _Stamps:

@@ -396,6 +396,9 @@ def legal_effect(model, question, value):
     named = step.act.to if step.verb == "extend" else getattr(step.act, "territory", ())
     parts = {office for office, _ in model.shown[step.right].statuses}
     concerned = set(named or parts) - {"IB"}
+    grants = (grant for grant in model.taken("grant", step.right) if grant.office == "EP")
+    if step.verb != "extend" and any(model.taken("extend", step.right, grant.id) for grant in grants):
+        concerned -= {"EP"}  # once the patent is validated, only its states have a territory
     concerned &= {question.at_office} if question.at_office else concerned
     if step.verb == "pledge" and not named:
         concerned &= {step.act.at_office}
