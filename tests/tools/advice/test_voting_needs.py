@@ -21,6 +21,7 @@ from ipchain.tools.advice.search import advise
 from ipchain.tools.advice.trial_runs import TrialRuns
 from tests.campaigns.drawn_needs import against_replays
 from tests.support.governance.drawn_quotas import against_quotas, drawn_votes
+from tests.support.wording.sentences import pattern
 
 pytestmark = pytest.mark.slow
 
@@ -158,7 +159,8 @@ def test_a_need_that_no_rule_meets_after_joining_fails_the_advice():
     advice = ipchain.advise(POWER, jobs=1)
 
     assert (advice.fits, advice.conflict) == (False, ("least_power",))
-    assert "both before and after MT joins" in advice.answer.text()
+    assert pattern("advice.across-joining").search(advice.answer.text())
+    assert "MT" in advice.answer.text()
     assert "MT 加入前后" in advice.answer.text("zh")
     assert "25 % after MT joins" in render_advice_page(advice.data).decode().replace("\xa0", " ")
     assert list(against_replays(advice.data)) == []
