@@ -410,24 +410,21 @@ def test_a_run_works_inside_a_running_loop(tmp_path):
 @pytest.mark.slow
 def test_runs_that_are_awaited_let_the_loop_go_on_and_are_the_same_runs(tmp_path):
     path = small(tmp_path, SMALL.replace("duration: 5 s", "duration: 60 s"))
+    answers = []
 
     async def together():
-        ticks = 0
+        loop = asyncio.get_running_loop()
 
-        async def clock():
-            nonlocal ticks
-            while True:
-                await asyncio.sleep(0)  # a turn of the loop, however long that takes
-                ticks += 1
+        def wait_for_the_loop(_progress):
+            # The run pauses here. A loop that it blocked could never answer, and the run would fail.
+            answer = asyncio.run_coroutine_threadsafe(asyncio.sleep(0, "answered"), loop)
+            answers.append(answer.result(timeout=120))
 
-        ticking = asyncio.create_task(clock())
-        results = await asyncio.gather(*(ipchain.arun(path, seed=seed) for seed in (1, 2, 1)))
-        ticking.cancel()
-        return ticks, results
+        return await asyncio.gather(*(ipchain.arun(path, seed=seed, progress=wait_for_the_loop) for seed in (1, 2, 1)))
 
-    ticks, results = asyncio.run(together())
+    results = asyncio.run(together())
 
-    assert ticks > 20
+    assert len(answers) >= len(results)
     assert [r.seed for r in results] == [1, 2, 1]
     assert [r.trace_hash for r in results] == [ipchain.run(path, seed=seed).trace_hash for seed in (1, 2, 1)]
 
