@@ -93,7 +93,10 @@ class Adviser:
         changes = self.find_register_changes(choice, _REGISTER_NEEDS)
         conflict = () if choice else find_conflict(needs, _REGISTER_NEEDS, RegisterChooser(self._judge, "").estimate)
         close_calls = (*_find_close_calls(rows, choice), *self._find_close_prices(rows))
-        return Question(choice=choice, rows=rows, conflict=conflict, changes=changes, close=close_calls)
+        question = Question(choice=choice, rows=rows, conflict=conflict, changes=changes, close=close_calls)
+        if not conflict or not needs.offices("joining"):
+            return question
+        return replace(question, conflict_joined=needs.offices("joining") if "joining" in conflict else ())
 
     @cached_property
     def _candidate_rows(self) -> tuple[Row, ...]:
@@ -138,7 +141,8 @@ class Adviser:
             result = Result(need=need.name, reason=outcome.reason, value=outcome.value, bound=outcome.bound)
             if outcome.reason:
                 path = replays.format_replay_path(candidate.name, need.name)
-                result = replace(result, replay=path, link_limit=search.find_link_limit(need, met_needs))
+                link_limit = search.find_link_limit(need, met_needs)
+                result = replace(result, replay=path, link_limit=link_limit, joined=self._find_joined(need, outcome))
                 self._replays[path] = (
                     replays.build_trial_replay(needs, candidate, need.name, outcome)
                     if outcome.trial
@@ -163,6 +167,13 @@ class Adviser:
             timeouts={key: _format_setting(value) for key, value in timeouts.items()},
             also_tried=tuple(remedy for remedy in get_args(Remedy) if remedy in unused_remedies),
         )
+
+    def _find_joined(self, need: TunedNeed, outcome: NeedOutcome) -> Joined:
+        """Find the offices that have joined when a candidate misses a need. Budgets are judged with all of them."""
+        joining = self._needs.offices("joining")
+        if not joining or need.name == "joining":
+            return UNSET
+        return () if outcome.trial and not outcome.trial.has_joiners else joining
 
     def find_register_changes(self, choice: str, names: Iterable[str]) -> tuple[Change, ...]:
         """Find the values of these needs at which the choice changes; for an unstated need, only the nearest."""

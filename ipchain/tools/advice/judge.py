@@ -12,7 +12,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.foundation.names import Micros
+from ipchain.foundation.names import Micros, OfficeId
 from ipchain.tools.advice.needs.model import CandidateDesign, LinkLimit, Needs, Remedies, Trial
 from ipchain.tools.advice.needs.table import BudgetNeed, SimulatedNeed, WitnessNeed
 from ipchain.tools.advice.needs.timers import TIMEOUT_REMEDIES
@@ -46,7 +46,8 @@ class CandidateJudge:
         """Judge one need. Return the outcome of the first trial that misses it, or else that of the slowest."""
         needs = self.needs
         if isinstance(need, BudgetNeed):
-            total = self.forecast_yearly_costs(candidate, remedies)[needs.smallest_member][need.name].total
+            costs = self.forecast_yearly_costs(candidate, remedies)
+            total = costs[self.find_payer(candidate, remedies, need.name)][need.name].total
             bound = needs.get_int(need.name) or None
             return NeedOutcome("misses" if bound and total > bound else "", total, bound)
 
@@ -80,7 +81,7 @@ class CandidateJudge:
         allowed_us = needs.get_int(need.wait_limit_need)
         is_promised = need.is_guaranteed(needs, candidate)
         max_wait_us = min(allowed_us or LONGEST_WAIT_US, LONGEST_WAIT_US)
-        for untuned_trial in need.generate_trials(needs, candidate):
+        for untuned_trial in need.list_trials(needs, candidate):
             trial = replace(untuned_trial, remedies=remedies)
             worst = self._find_worst_outcome(trial, max_wait_us if is_promised else 0)
 
@@ -89,6 +90,12 @@ class CandidateJudge:
             if not reason and (worst.value or 0) > wait_limit_us:
                 reason = "misses" if is_promised else "stands-still"
             yield trial, replace(worst, reason=reason, bound=allowed_us or None)
+
+    def find_payer(self, candidate: CandidateDesign, remedies: Remedies, budget: str) -> OfficeId:
+        """Find the office that decides a budget: of those that are ever the smallest, the one with the highest cost."""
+        costs = self.forecast_yearly_costs(candidate, remedies)
+        smallest_offices = (membership.smallest_member for membership in self.needs.list_memberships())
+        return max(smallest_offices, key=lambda office: costs[office][budget].total)
 
     def forecast_yearly_costs(self, candidate: CandidateDesign, remedies: Remedies) -> YearlyCosts:
         """Forecast each office's yearly costs under this candidate."""

@@ -18,7 +18,7 @@ Reason = Literal["", "splits", "stands-still", "unsteady", "no-promise", "misses
 """Why a need is not met; empty if it is. `misses` means that a metric exceeds its bound."""
 
 Joined = Annotated[tuple[str, ...], Meta(description="the offices that have joined by then")] | UnsetType
-"""When a finding on the voting rule applies. Unset if no office joins, and in advice before 0.8."""
+"""When a finding applies. Unset if no office joins, for a need that a register meets, and in advice before 0.8."""
 
 
 class Result(Struct, frozen=True, kw_only=True):
@@ -98,7 +98,7 @@ class Advice(Struct, frozen=True, kw_only=True):
     language: Annotated[str, Meta(description="of the needs file")]
     filings: dict[str, int]
     largest: Annotated[str, Meta(description="the office with the most filings, which leads first")]
-    smallest: Annotated[str, Meta(description="the office to which the budgets apply")]
+    smallest: Annotated[str, Meta(description="the smallest founder, to which the budgets apply")]
     entry_bytes: int
     needs: dict[str, Value]
     register: Question

@@ -93,7 +93,8 @@ def _describe_voting(voting: VotingRule) -> Sentence:
 def build_trial_replay(needs: Needs, candidate: CandidateDesign, need: str, outcome: NeedOutcome) -> str:
     """Build the replay of a failed trial, with the seed that produced the outcome."""
     assert outcome.trial is not None
-    title = _describe_failure(needs, candidate.name, need)
+    membership = needs.list_memberships()[-1] if outcome.trial.is_after_joining else needs
+    title = _describe_failure(membership, candidate.name, need)
     return _format_scenario(needs, title, build_trial_keys(needs, outcome.trial), outcome.seed)
 
 
@@ -104,7 +105,7 @@ def build_budget_replay(judge: CandidateJudge, candidate: CandidateDesign, remed
     run's rate of filings.
     """
     needs = judge.needs
-    office = needs.smallest_member
+    office = judge.find_payer(candidate, remedies, need)
     trial = build_busy_trial(needs, candidate, remedies)
     budget = needs.get_int(need)
     yearly_cost = judge.forecast_yearly_costs(candidate, remedies)[office][need]
@@ -128,7 +129,7 @@ def build_budget_replay(judge: CandidateJudge, candidate: CandidateDesign, remed
 
     limit = {"metric": f"{need}_per_year", "at_office": office, "at_most": f"{allowed_bytes} B / year"}
     expect = [{"id": need, "limit": limit, "why": reason.text(language_or_english(needs.language))}]
-    title = _describe_failure(needs, candidate.name, need)
+    title = _describe_failure(needs.list_memberships()[-1], candidate.name, need)
     return _format_scenario(needs, title, build_trial_keys(needs, trial) | {"expect": expect}, needs.seed)
 
 

@@ -117,7 +117,7 @@ def list_mismatched_trials(file, need, value):
     trials = [Trial("pbft", "", "busy"), Trial("pbft", "", "idle")]
     for name in changed_needs.requirements:
         if isinstance(NEEDS[name], SimulatedNeed):
-            trials += NEEDS[name].generate_trials(changed_needs, CandidateDesign("pbft"))
+            trials += NEEDS[name].list_trials(changed_needs, CandidateDesign("pbft"))
 
     def simulate(needs, trial):
         return build_trial_keys(needs, trial) | {"expect": None}

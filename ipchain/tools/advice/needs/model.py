@@ -95,6 +95,11 @@ class Trial(Struct, frozen=True):
     dropped_needs: tuple[str, ...] = ()
 
     @property
+    def is_after_joining(self) -> bool:
+        """True if the offices that join later are members from its start."""
+        return self.has_joiners and self.kind != "join"
+
+    @property
     def name(self) -> str:
         """The name of its cell, such as `pbft-short-lie-1-censor-30s`."""
         words = [
@@ -225,7 +230,7 @@ class Needs(Struct, frozen=True, kw_only=True):
 
     @property
     def smallest_member(self) -> OfficeId:
-        """The member with the fewest filings, to which the budgets apply."""
+        """The member with the fewest filings."""
         return min(reversed(self.members), key=self.filings_per_year.__getitem__)
 
     @property

@@ -226,7 +226,10 @@ def _build_needs(top: ParsedMapping, source: ScenarioSource, report: ProblemRepo
     if not has_errors(report.problems):
         for name in needs.requirements:
             if contradiction := NEEDS[name].find_contradiction(needs):
-                report.add("E611", needs_section.fields[name].position, *contradiction)
+                message, advice = contradiction
+                if not NEEDS[name].find_contradiction(needs.list_memberships()[-1]):
+                    message += ", before any office joins"
+                report.add("E611", needs_section.fields[name].position, message, advice)
     return needs
 
 
@@ -291,6 +294,8 @@ def _check_own_quota(needs: Needs, top: ParsedMapping, report: ProblemReport) ->
         if rivals := find_disjoint_winning_coalitions(build_voting_game(electorate)):
             groups = "; and ".join(map(format_short_list, rivals))
             message = f"two groups can both reach this quota: {groups}"
+            if membership.joined:
+                message += f", after {membership.joined[-1]} joins"
             report.add("E611", rule.locate_key("quota"), message, "write 'rule: majority', or a higher quota")
             return
 

@@ -34,6 +34,9 @@ MAJORITY: Final = Fraction(1, 2)
 """As a quota: more than half."""
 
 _TOTAL_VOTES: Final = 1000
+_MIN_FOUNDER_VOTES: Final = 200
+_MAX_TOTAL_VOTES: Final = 50_000
+"""The time to compute voting power grows with the votes."""
 _RULE_NAME: Final = re.compile(r"(.+?)-(?:majority|(\d+)-of-(\d+))(-cast)?(?:-present-1-of-(\d))?")
 
 
@@ -105,8 +108,9 @@ def generate_rule_families(needs: Needs) -> Iterator[list[VotingRule]]:
             denominators.add(member_count)
             if weighting != "offices":
                 denominators.add(100 if member_count <= 40 and not quorum else 20)
+                vote_count = sum(dict(_compute_weights(membership, weighting)).values())
                 if member_count <= 12 and not quorum:
-                    denominators.add(sum(dict(_compute_weights(membership, weighting)).values()))
+                    denominators.add(vote_count if vote_count < 2 * _TOTAL_VOTES else _TOTAL_VOTES)
 
         quotas = {MAJORITY}
         for denominator in denominators:
@@ -162,13 +166,18 @@ def _compute_weights(needs: Needs, weighting: str) -> Weights:
     """Allot about a thousand votes in proportion to filings or their square root, and at least one to each member.
 
     The votes of offices that have yet to join are held back, so that an admission changes no other office's votes.
+    If that leaves the founders too few votes to show their proportions, there are more votes in all.
     """
     sizes = dict(needs.filings_per_year)
     if weighting == "square-root":
         sizes = {office: isqrt(filings * 10**6) for office, filings in sizes.items()}
     total_size = sum(sizes.values()) or 1
+    founders_size = sum(size for office, size in sizes.items() if office not in needs.offices("joining"))
+    required_votes = _MIN_FOUNDER_VOTES * total_size // (founders_size or total_size)
+    total_votes = min(max(_TOTAL_VOTES, required_votes), _MAX_TOTAL_VOTES)
+
     shares = {office: Fraction(sizes[office], total_size) for office in needs.members}
-    return votes({office: max(1, round(_TOTAL_VOTES * share)) for office, share in shares.items()})
+    return votes({office: max(1, round(total_votes * share)) for office, share in shares.items()})
 
 
 def build_governance_keys(needs: Needs, name: str) -> ScenarioKeys:

@@ -13,6 +13,7 @@ from fractions import Fraction
 from typing import Final, Literal
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.tolerance import build_unweighted_tolerance
@@ -78,6 +79,17 @@ class SimulatedNeed(Need, frozen=True, kw_only=True):
     is_guaranteed: Callable[[Needs, CandidateDesign], bool] = lambda _needs, _candidate: True
     wait_limit_need: str = "wait_in_trouble"
     remedies: tuple[tuple[Remedy, ...], ...] = (("short",), ("short", "quick"), ("quick",))
+
+    def list_trials(self, needs: Needs, candidate: CandidateDesign) -> list[Trial]:
+        """List the trials of the founders, and then the same trials after the last admission.
+
+        Theory is asked only about the founders, since more validators never tolerate fewer faults.
+        """
+        trials = list(self.generate_trials(needs, candidate))
+        if not needs.offices("joining") or not self.is_guaranteed(needs, candidate):
+            return trials
+        repeated = [trial for trial in trials if not trial.has_joiners and trial.scope != "region"]
+        return trials + [replace(trial, has_joiners=True) for trial in repeated]
 
 
 class WitnessNeed(SimulatedNeed, frozen=True, kw_only=True):

@@ -83,7 +83,8 @@ def compute_filing_period_us(needs: Needs, trial: Trial) -> Micros:
     through the validators is enough.
     """
     first_wait_us = list_wait_limits(trial)[0]
-    rotation_us = max(_WAITS_US[0], 2 * SECOND * len(needs.list_validators(trial.scope)))
+    membership = needs.list_memberships()[-1] if trial.is_after_joining else needs
+    rotation_us = max(_WAITS_US[0], 2 * SECOND * len(membership.list_validators(trial.scope)))
     base_us = first_wait_us if trial.byzantine_count else min(rotation_us, first_wait_us)
     admissions_us = 6 * SECOND * len(needs.offices("joining")) if trial.kind == "join" else 0
     return base_us + admissions_us + 2 * SECOND
@@ -392,15 +393,15 @@ def _build_latency_trial(needs: Needs, trial: Trial) -> ScenarioKeys:
 def _assign_roles(needs: Needs, trial: Trial, keys: ScenarioKeys) -> _Roles:
     """Decide which offices are faulty and which file. In a Byzantine trial, also put stand-ins into `keys`."""
     codes = {office: office for office in keys["offices"]}
-    founders = [office for office in codes if office in needs.members]
-    validators = keys.get("consensus", {}).get("members", founders)
+    first_members = [office for office in codes if trial.is_after_joining or office in needs.members]
+    validators = keys.get("consensus", {}).get("members", first_members)
     leader_index = validators.index(needs.find_leader(trial.model, trial.scope))
     if trial.byzantine_count:
         codes = _replace_with_stand_ins(needs, keys)
 
     kinds = {code: needs.right_kinds[office] for office, code in codes.items()}
     validators = [codes[office] for office in validators[leader_index:] + validators[:leader_index]]
-    members = [*validators, *(codes[office] for office in founders if codes[office] not in validators)]
+    members = [*validators, *(codes[office] for office in first_members if codes[office] not in validators)]
     byzantine = validators[: trial.byzantine_count]
     crashed = validators[trial.byzantine_count : trial.byzantine_count + trial.crashed_count]
     cut_off = [office for office in needs.offices("cut_off") if office in members and trial.kind.startswith("cut")]
@@ -461,7 +462,8 @@ def _build_latency_load(needs: Needs, trial: Trial, roles: _Roles, until_us: Mic
     At most stated rates, a trial is too short to see a filing. So probes, which are filings without a payload, sample
     the wait about once a second. Both streams run on each side of the partition, if there is one.
     """
-    mean_rate = sum(needs.filings_per_year[office] for office in needs.list_offices(trial.scope))
+    members = needs.list_offices(trial.scope, has_joiners=trial.is_after_joining)
+    mean_rate = sum(needs.filings_per_year[office] for office in members)
     filing_rate = PEAK_LOAD_FACTOR * mean_rate if trial.kind == "calm" else mean_rate
     probe_gap_us = max(SECOND, compute_broadcast_us(0, len(roles.members), needs.bandwidth_bps) // _PROBE_UPLINK_SHARE)
     probe_rate = max(0, YEAR // probe_gap_us - filing_rate)

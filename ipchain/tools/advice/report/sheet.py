@@ -137,7 +137,9 @@ class _SheetBuilder:
 
     def _build_cell(self, row: Row, result: Result) -> blocks.GridCell:
         bar = None
-        if yearly_cost := row.year.get(self._advice.smallest, {}).get(result.need):
+        # An office that joins may be the one whose cost was judged.
+        yearly_costs = (costs[result.need] for costs in row.year.values() if result.need in costs)
+        if yearly_cost := next((cost for cost in yearly_costs if cost.total == result.value), None):
             bar = AmountBar(yearly_cost.filings, yearly_cost.idle, result.bound)
         elif NEEDS[result.need].unit == "share":
             bar = AmountBar(result.value or 0, limit=result.bound)
@@ -160,7 +162,10 @@ class _SheetBuilder:
         allowed_us = advice.needs.get("wait_in_trouble")
         if isinstance(allowed_us, int):
             yield advice_sentence("note-allowed", allowed=allowed_us)
-        yield advice_sentence("note-bars", smallest=advice.smallest)
+        if min(advice.filings.values()) < advice.filings[advice.smallest]:
+            yield advice_sentence("note-bars-joining", smallest=advice.smallest)
+        else:
+            yield advice_sentence("note-bars", smallest=advice.smallest)
         yield self._describe_leader()
         if any(row.remedies for row in rows):
             yield advice_sentence("note-adjusted")

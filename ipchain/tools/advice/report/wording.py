@@ -122,8 +122,12 @@ def _describe_link_limits(advice: Advice) -> Iterator[Sentence]:
     """Name the candidates that miss a need because of the links."""
 
     def list_candidates(limit: LinkLimit) -> tuple[Sentence, ...]:
-        rows = (row for row in advice.register.rows if any(result.link_limit == limit for result in row.results))
-        return tuple(describe_candidate(row.name) for row in rows)
+        names = []
+        for row in advice.register.rows:
+            link_limits = {result.link_limit for result in row.results}
+            if limit in link_limits:
+                names.append(describe_candidate(row.name))
+        return tuple(names)
 
     if names := list_candidates("bandwidth"):
         broadcast_us = compute_broadcast_us(advice.entry_bytes, len(advice.filings), advice.bandwidth_bps)
@@ -165,7 +169,7 @@ def _describe_close_call(close: Close) -> Sentence:
         "close-figure",
         name=describe_candidate(close.name),
         figure=advice_sentence(f"figure-{result.need}"),
-        value=describe_need_result(result) if result.joined else _describe_value(result),
+        value=_add_membership(_describe_value(result), result),
         bound=bound,
     )
 
@@ -201,6 +205,8 @@ def list_caveats(advice: Advice) -> Iterator[Sentence]:
     interval_us = advice.needs.get("rewrite_noticed")
     if isinstance(interval_us, int):
         yield advice_sentence("unknown-witness", every=Amount(Fraction(interval_us), "time"))
+    if len(advice.offices("joining")) > 1:
+        yield advice_sentence("unknown-admissions")
     if len(advice.filings) > MAX_VALIDATORS:
         yield advice_sentence("unknown-sample")
 
@@ -261,17 +267,22 @@ def list_omitted_candidates(advice: Advice) -> tuple[Sentence, ...]:
 
 
 def describe_need_result(result: Result) -> Sentence:
-    """Describe a candidate's result for one need, with the membership or the limit of the links that causes it."""
-    if result.joined:
-        return advice_sentence("after-joining", finding=_describe_value(result), office=result.joined[-1])
-    if result.joined == () and result.reason:
-        return advice_sentence("before-joining", finding=_describe_value(result))
+    """Describe a candidate's result for one need, with the membership and the limit of the links that cause it."""
+    value = _add_membership(_describe_value(result), result)
     if not result.link_limit:
-        return _describe_value(result)
+        return value
     cause = advice_sentence(f"limit-{result.link_limit}")
     if result.reason != "misses":
-        return cause
-    return advice_sentence("list", items=(_describe_value(result), cause))
+        return _add_membership(cause, result)
+    return advice_sentence("list", items=(value, cause))
+
+
+def _add_membership(finding: Sentence, result: Result) -> Sentence:
+    if result.joined:
+        return advice_sentence("after-joining", finding=finding, office=result.joined[-1])
+    if result.joined == () and result.reason:
+        return advice_sentence("before-joining", finding=finding)
+    return finding
 
 
 def _describe_value(result: Result) -> Sentence:
