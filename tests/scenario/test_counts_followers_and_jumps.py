@@ -224,6 +224,24 @@ def test_the_leader_and_three_followers_are_all_four_offices(protocol):
     assert sorted(list_targets(result)) == [("EM",), ("GB",), ("JP",), ("US",)]
 
 
+def test_during_a_hand_over_the_leader_is_the_office_whose_turn_comes_next():
+    faults = "".join(f"  - {{at: {3000 + index * 137} ms, for: 1 ms, pause: leader}}\n" for index in range(40))
+    result = run(
+        load(f"{FOUR}consensus: authority\nduration: 10 s\nload: {{rate: 10/s, until: 9 s}}\nfaults:\n{faults}")
+    )
+
+    # Offices take turns in a fixed order, so a target that has not begun to lead must be the next one to do so.
+    leader, awaited_leader, hand_over_count = None, None, 0
+    for _, event in result.trace.only(FaultBegan, LeaderChosen):
+        if isinstance(event, LeaderChosen):
+            assert awaited_leader in {None, event.office}
+            leader, awaited_leader = event.office, None
+        elif event.targets != (leader,):
+            (awaited_leader,) = event.targets
+            hand_over_count += 1
+    assert hand_over_count > 0
+
+
 def test_a_follower_is_running_and_may_not_exist():
     faults = "  - {at: 3 s, crash: follower}\n" * 4
     result = run(load(f"{FOUR}consensus: hub\nduration: 4 s\nfaults:\n{faults}"))

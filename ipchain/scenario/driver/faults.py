@@ -96,23 +96,21 @@ class TargetResolver:
         return tuple(sorted(minority))
 
     def _find_leader(self, offices: Sequence[OfficeId]) -> OfficeId:
-        """Return the leader of the highest round, or else the first running validator, or else the first validator."""
+        """Return the leader of the highest round, or the running office to which the lead is being handed over.
+
+        If there is neither, return the first running validator, or else the first validator.
+        """
         non_validators = self._world.scenario.governance.constitution.non_validators
         validators = [office for office in offices if office not in non_validators]
-        running = []
-        leaders = []
-        for office in validators:
-            status = self._world.status(office)
-            if status is None:
-                continue
-            running.append(office)
-            if status.role in LEADER_ROLES:
-                leaders.append((status.round, office))
-
+        statuses = {office: status for office in validators if (status := self._world.status(office))}
+        leaders = [(status.round, office) for office, status in statuses.items() if status.role in LEADER_ROLES]
         if leaders:
             _, leader = max(leaders)
             return leader
-        return running[0] if running else validators[0]
+
+        latest_round = max((status.round for status in statuses.values()), default=0)
+        successors = [status.leader for status in statuses.values() if status.round == latest_round]
+        return next((office for office in (*successors, *validators) if office in statuses), validators[0])
 
 
 class Faults:
