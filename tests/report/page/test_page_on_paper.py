@@ -1,0 +1,77 @@
+"""On paper, nothing covers the verdict, nothing is hidden in a scrolling box, and no sheet is left nearly empty."""
+
+import pytest
+
+import ipchain
+from tests.support.paths import ROOT
+from tests.support.report.page_reader import PAPER, Reading, opened_browser
+from tests.support.report.paper import printed
+
+pytestmark = pytest.mark.slow
+
+ASSETS = ROOT / "ipchain" / "report" / "page" / "assets"
+
+BAND_ABOVE_THE_VERDICT = """() => {
+  const band = getComputedStyle(document.body, "::before");
+  const top = (selector) => document.querySelector(selector).getBoundingClientRect().top;
+  const bandTop = top("body") + (parseFloat(band.top) || 0);
+  return parseFloat(band.height) > 0 && bandTop + parseFloat(band.height) <= top(".verdict-bar");
+}"""
+
+CLIPPED_BOXES = """() => [...document.querySelectorAll("pre, .scroll")]
+  .filter((box) => box.checkVisibility())
+  .filter((box) => box.scrollHeight > box.clientHeight + 1 || (box.matches("pre") && box.scrollWidth > box.clientWidth))
+  .map((box) => box.textContent.slice(0, 40))"""
+
+
+@pytest.fixture(scope="module")
+def browser():
+    with opened_browser() as browser:
+        yield browser
+
+
+@pytest.fixture(scope="module")
+def fork(tmp_path_factory):
+    path = tmp_path_factory.mktemp("paper") / "report.html"
+    path.write_text(ipchain.run("lying-office").report().html, encoding="utf-8")
+    return path
+
+
+def test_the_band_of_a_fork_ends_above_the_verdict(browser, fork):
+    with Reading(browser, fork, viewport=PAPER) as reading:
+        reading.page.emulate_media(media="print")
+
+        assert reading.page.evaluate(BAND_ABOVE_THE_VERDICT)
+
+
+def test_events_that_overflow_the_first_sheet_do_not_get_a_sheet_of_their_own(browser, fork, tmp_path):
+    with Reading(browser, fork) as reading:
+        reading.page.evaluate("""() => {
+          const style = (selector) => document.querySelector(selector).style;
+          document.querySelector(".network-view").append("LAST-EVENT");
+          document.querySelector(".grounds").prepend("FIRST-GROUND");
+          style(".network-events").breakBefore = "page";
+          style(".grounds").height = "5cm";
+        }""")
+        paper = printed(reading.page, tmp_path / "report.pdf")
+
+    assert ["FIRST-GROUND" in sheet for sheet in paper.sheets if "LAST-EVENT" in sheet] == [True]
+
+
+def test_long_lines_and_long_tables_are_not_left_in_a_scrolling_box(browser, tmp_path):
+    path = tmp_path / "boxes.html"
+    styles = "".join(
+        (ASSETS / f"{name}.css").read_text(encoding="utf-8") for name in ("page", "overview", "comparison")
+    )
+    table = f"<table>{'<tr><td>row</td></tr>' * 80}</table>"
+    path.write_text(
+        f"<!doctype html><style>{styles}</style><div class='portfolio'><pre>{'column ' * 80}</pre></div>"
+        f"<div class='plots'><details class='numbers' open><div class='scroll'>{table}</div></details></div>",
+        encoding="utf-8",
+    )
+    with Reading(browser, path, viewport=PAPER) as reading:
+        on_screen = reading.page.evaluate(CLIPPED_BOXES)
+        reading.page.emulate_media(media="print")
+
+        assert len(on_screen) == 2
+        assert reading.page.evaluate(CLIPPED_BOXES) == []
