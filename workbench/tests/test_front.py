@@ -7,6 +7,7 @@ import pytest
 import ipchain
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.tools.findings.shown import localize_findings
+from tests.support.report.page_reader import BROKEN_WORDS
 from tests.support.workbench.checks import accessibility_findings, is_wider_than_the_screen
 from tests.support.workbench.users import BUILT_QUESTIONS, PHONE, SITE, Keyboard, resize
 
@@ -138,6 +139,13 @@ def test_on_a_phone_the_questions_are_folded_by_stream(page, user):
     assert not is_wider_than_the_screen(user)
     user.type("Search", "customs")
     assert page.locator("[href='#customs-asks']").first.is_visible()
+
+
+def test_on_a_phone_no_table_breaks_inside_a_word(page, user):
+    resize(page, PHONE)
+
+    assert "USPTO" in user.read(".finding th")
+    assert user.run(BROKEN_WORDS) == []
 
 
 # ---- start your own -----------------------------------------------------------------------------
