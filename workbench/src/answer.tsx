@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 
 import { QuestionHeading } from "./asked";
 import { EarlierAnswer, WhatChanged } from "./changed";
-import { ComparisonTable } from "./comparison";
+import { AllSeedsButton, ComparisonTable } from "./comparison";
 import { findDecisiveReform, MissingFacts } from "./law";
 import { listEventLines, findRow } from "./lines";
 import { ChangedMeasures, Measures } from "./measures";
@@ -315,8 +315,8 @@ function showProblem(): void {
   document.querySelector(".work .problem")?.scrollIntoView({ block: "nearest" });
 }
 
-function describeStatus({ work, failure, problems, isAnswered, isNeeds }: Story): string {
-  if (isAnswered) return "";
+function describeStatus({ work, failure, problems, isAnswered, isRunRequested, isNeeds }: Story): string {
+  if (isAnswered && !isRunRequested && !failure) return "";
   if (work === "starting") return say("starting");
   if (work && isNeeds && work.done > 0) return adviceProgress(work);
   if (work) return work.total > 0 ? say("progress", { done: work.done, total: work.total }) : say("working");
@@ -327,9 +327,10 @@ function describeStatus({ work, failure, problems, isAnswered, isNeeds }: Story)
 
 export function Status({ story }: { story: Story }) {
   const { work, failure, problems } = story;
-  const isRunning = work && work !== "starting" && !story.isAnswered;
+  const isRunning = work && work !== "starting" && (!story.isAnswered || story.isRunRequested);
   return (
     <div class={failure || problems.length > 0 ? "status wrong" : "status"}>
+      <AllSeedsButton story={story} />
       <span role="status">{describeStatus(story)}</span>
       {isRunning && work.total > 0 && !story.isNeeds && (
         <progress value={work.done} max={work.total} aria-label={say("working")} />

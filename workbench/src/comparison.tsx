@@ -1,6 +1,21 @@
 // The table of a comparison: a row for each option, a column for each question or metric, and a bar for each number.
 import type { AnswerField, AnswerTable, Localized } from "./site";
-import { localise } from "./words";
+import type { Story } from "./story";
+import { localise, say } from "./words";
+
+/** It stays while the seeds run, so that it keeps the focus. After a failure, the status offers to run again. */
+export function AllSeedsButton({ story }: { story: Story }) {
+  if (!story.isAnswered || !story.latest?.answer.hasMoreSeeds || story.failure) return null;
+  return (
+    <button
+      class="all-seeds"
+      aria-disabled={story.isRunRequested}
+      onClick={story.isRunRequested ? undefined : story.requestRun}
+    >
+      {say("run-all-seeds")}
+    </button>
+  );
+}
 
 export function ComparisonTable({ table, notes }: { table: AnswerTable | null; notes: Localized[] }) {
   if (!table && notes.length === 0) return null;

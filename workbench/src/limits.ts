@@ -12,7 +12,8 @@ export const SILENCE_TIMEOUT_S = 45;
 /** The same while Python starts: each piece of a file and each stage of the start is a sign of life. */
 export const START_TIMEOUT_S = 90;
 
-/** An edited comparison is run with this many seeds. */
+/** An edited comparison is run with this many seeds, until the user asks for all. */
 export const COMPARED_SEEDS = 1;
+export const ALL_SEEDS = 0;
 
 export const formatSize = (bytes: number) => (bytes < 1e6 ? `${bytes / 1e3} kB` : `${bytes / 1e6} MB`);

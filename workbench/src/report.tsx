@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { downloadPage } from "./download";
 import { save } from "./files";
 import { Missing, useMissing } from "./frame";
+import { printInstead } from "./print";
 import { asNoResult, NoResult } from "./python";
 import { openStory, sanitiseName } from "./route";
 import { screen, update } from "./screen";
@@ -37,6 +38,7 @@ export function Report({ story, run }: { story: Story; run: Run }) {
     addEventListener("message", followLink, { signal: mounted.signal });
     return () => mounted.abort();
   }, [story, run, screen.language, tries]);
+  useEffect(() => (typeof page === "string" ? printInstead(page, frame) : undefined), [page]);
 
   const retry = () => setTries(tries + 1);
   if (page instanceof NoResult) return <Missing why={page} onAgain={retry} />;
@@ -51,7 +53,16 @@ export function Report({ story, run }: { story: Story; run: Run }) {
   // As `srcdoc` the report would inherit this page's policy, which forbids its script, and its anchors would lead here.
   const send = () => typeof page === "string" && frame.current?.contentWindow?.postMessage(page, "*");
   const source = page instanceof URL ? page.href : address("frame.html");
-  return <iframe ref={frame} title={say("tab-page")} sandbox="allow-scripts" src={source} onLoad={send} />;
+  const printReport = () => (page instanceof URL ? open(page, "_blank", "noopener") : print());
+  return (
+    <>
+      <button class="print" onClick={printReport}>
+        {say("print")}
+      </button>
+      {page instanceof URL && <p class="only-in-print">{say("print-from-file")}</p>}
+      <iframe ref={frame} title={say("tab-page")} sandbox="allow-scripts" src={source} onLoad={send} />
+    </>
+  );
 }
 
 export async function saveReport(story: Story, run: Run): Promise<void> {

@@ -217,6 +217,7 @@ export interface Answer {
   tableNotes: Localized[];
   facts: [label: Localized, said: Localized][];
   basis: Localized | null;
+  hasMoreSeeds: boolean;
   remarks: Localized[];
   minorNotes: Localized[];
   steps: StepLine[];

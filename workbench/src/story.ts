@@ -1,5 +1,5 @@
 // One open scenario. Its text is the only state: all else is Python's result for that text, or for an earlier one.
-import { COMPARED_SEEDS, RUN_TIMEOUT_S, MAX_TEXT_BYTES, formatSize } from "./limits";
+import { ALL_SEEDS, COMPARED_SEEDS, RUN_TIMEOUT_S, MAX_TEXT_BYTES, formatSize } from "./limits";
 import { fromBase64 } from "./link";
 import { asNoResult, type Files, NoResult, type Progress, python, hintPython } from "./python";
 import { screen, update } from "./screen";
@@ -32,6 +32,8 @@ export interface Run {
   data: Mapping | null;
   files: Files;
   answer: Answer;
+  /** The seeds that Python was asked for; missing in a prebuilt run. */
+  seeds?: number;
   /** By switch. They belong to the run, so that none survives an edit. */
   hints: Map<string, Hint>;
 }
@@ -210,18 +212,25 @@ export class Story {
       this.timer = window.setTimeout(python.stop, this.beganAt + PATIENCE_MS - performance.now());
       return;
     }
-    if (this.isAnswered) return this.scheduleHints();
+    if (this.isAnswered && !this.isRunRequested) return this.scheduleHints();
+    // A text that has its answer is run again only to get all seeds of a comparison.
+    const seeds = this.isAnswered ? ALL_SEEDS : COMPARED_SEEDS;
     const { name, text, data, files, isRunRequested: isAsked } = this;
     const isCheck = this.isNeeds && !isAsked;
     this.work = "starting";
     this.failure = null;
     update();
     const reply = await python
-      .call<Reply>(isCheck ? "check" : "play", isCheck ? { name, text } : this.request(text), files, (progress) => {
-        if (this.work === "starting") this.beganAt = performance.now();
-        this.work = progress;
-        update();
-      })
+      .call<Reply>(
+        isCheck ? "check" : "play",
+        isCheck ? { name, text } : this.request(text, seeds),
+        files,
+        (progress) => {
+          if (this.work === "starting") this.beganAt = performance.now();
+          this.work = progress;
+          update();
+        },
+      )
       .catch(asNoResult);
     this.work = null;
     clearTimeout(this.timer);
@@ -231,7 +240,8 @@ export class Story {
     }
     this.isRunRequested = false;
     if (reply instanceof NoResult) this.failure = reply;
-    else if (reply.answer) this.latest = this.cacheRun({ text, data, files, answer: reply.answer, hints: new Map() });
+    else if (reply.answer)
+      this.latest = this.cacheRun({ text, data, files, seeds, answer: reply.answer, hints: new Map() });
     else if (reply.problems.length > 0) this.problems = addPaths(reply.problems, data ? text : "");
     else if (!isCheck) this.failure = new NoResult("too-long");
     this.pinned ??= this.latest;
@@ -278,7 +288,7 @@ export class Story {
   /** The run of this text, if it is cached or was prebuilt. */
   private findCachedRun(): Run | undefined {
     const { text, data, original } = this;
-    const cached = [original, this.pinned, ...this.runs].find((run) => this.matchesText(run));
+    const cached = [original, this.pinned, ...this.runs].findLast((run) => this.matchesText(run));
     if (cached || !original || this.files !== original.files) return cached ?? undefined;
     const originallyOff = switchedOff(original.data);
     const nowOff = switchedOff(data);
@@ -316,7 +326,7 @@ export class Story {
 
   /** The report of a run, as HTML. */
   page(run: Run, language: string): Promise<string> {
-    return python.call<string>("page", { ...this.request(run.text), language }, run.files);
+    return python.call<string>("page", { ...this.request(run.text, run.seeds), language }, run.files);
   }
 
   /** True for a run of this text, and of the files that it names. */
@@ -326,8 +336,8 @@ export class Story {
     return run?.text === this.text && [...this.files].every(isFileCurrent);
   }
 
-  private request(text: string) {
-    return { name: this.name, text, seeds: COMPARED_SEEDS, wall_time_us: RUN_TIMEOUT_S * 1e6 };
+  private request(text: string, seeds = COMPARED_SEEDS) {
+    return { name: this.name, text, seeds, wall_time_us: RUN_TIMEOUT_S * 1e6 };
   }
 
   private moveInHistory(from: string[], to: string[]): void {

@@ -126,6 +126,8 @@ class AnswerView(Struct, frozen=True, kw_only=True, rename="camel"):
     """Pairs of a label and a text, such as the key facts of advice."""
     basis: LocalizedText | None = None
     """How many seeds or runs it rests on."""
+    has_more_seeds: bool = False
+    """Whether a comparison was run with only some of its seeds."""
     remarks: tuple[LocalizedText, ...] = ()
     minor_notes: Texts = ()
     """Those of the `remarks`, and of what a question leaves `unknown`, that are collapsed."""
@@ -283,6 +285,7 @@ def build_comparison_view(
         table=answer.table,
         table_notes=answer.list_table_notes(),
         basis=say("seeds-played", count=seeds[0], total=seeds[1]).localize(),
+        has_more_seeds=seeds[0] < seeds[1],
         remarks=(*loaded.remarks, *answer.list_further_caveats()),
         rows=rows,
         switches=order_switches(rows, story),

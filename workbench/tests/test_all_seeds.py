@@ -1,0 +1,95 @@
+"""An edited comparison runs with one seed, and with all of them at the press of a button."""
+
+import re
+import subprocess
+import sys
+
+import pytest
+
+from tests.support.workbench.checks import downloaded
+from tests.support.workbench.tasks import open_link
+
+VOTES = """\
+ipchain: 1
+title: Two voting rules
+duration: 15 s
+offices: 4
+consensus: {protocol: hub, block_interval: 500 ms}
+motions: {rate: 1 / s, arrivals: evenly-spaced, until: 6 s}
+voters: {turnout: 2/3, support: 90 %, delay: 1 s}
+variants:
+  governance:
+    two-thirds: {quota: 2/3, voting_period: 5 s}
+    unanimity: {quota: 100 %, voting_period: 5 s}
+compare:
+  axes: {governance: [two-thirds, unanimity]}
+  seeds: 1-4
+  metrics: [deadlock_rate]
+ask: {metric: deadlock_rate}
+"""
+MANY_SEEDS = VOTES.replace("1-4", "1-900")
+"""So many that a test always interrupts them."""
+
+
+def word(user, key):
+    return user.run("(key) => SITE.words.en.page[key]", key)
+
+
+def count_seeds(user):
+    """The seeds that were run, and those of the file."""
+    basis = re.search(re.sub(r"\{\w+\}", r"(\\d+)", word(user, "seeds-played")), user.read("#answer"))
+    return tuple(map(int, basis.groups()))
+
+
+def read_tables(html):
+    return [re.sub(r"<[^>]*>", " ", table).split() for table in re.findall(r"(?s)<table.*?</table>", html)]
+
+
+@pytest.fixture
+def running(user):
+    open_link(user, MANY_SEEDS)
+    user.press(word(user, "run-all-seeds"))
+    user.wait("() => document.querySelector('.status progress')?.value > 0")
+    assert user.run("() => document.querySelector('.status progress').max") == 1800
+    return user
+
+
+def test_all_seeds_give_the_report_of_the_command_line(user, tmp_path):
+    (tmp_path / "theirs.ipchain.yaml").write_text(VOTES, encoding="utf-8")
+    subprocess.run([sys.executable, "-m", "ipchain", "run", "theirs.ipchain.yaml"], cwd=tmp_path, check=True)
+    native = read_tables((tmp_path / "runs/theirs/report.html").read_text(encoding="utf-8"))
+    open_link(user, VOTES)
+    assert count_seeds(user) == (1, 4)
+
+    user.press(word(user, "run-all-seeds"))
+    user.wait("() => !document.querySelector('.all-seeds')")
+    assert count_seeds(user) == (4, 4)
+    user.type("turnout", "100 %")
+    user.answer()
+    assert count_seeds(user) == (1, 4)
+    user.press("Undo")
+    assert count_seeds(user) == (4, 4)
+
+    user.press("Save")
+    _, saved = downloaded(user, word(user, "save-page"))
+    assert native
+    assert read_tables(saved) == native
+    user.press("Report")
+    assert "--seeds 1,2,3,4" in user.page.frame_locator(".page iframe").locator(".command").text_content()
+
+
+def test_stopping_keeps_the_answer_of_one_seed(running):
+    running.press(word(running, "stop"))
+
+    assert word(running, "stopped") in running.see(".status.wrong")
+    assert count_seeds(running) == (1, 900)
+
+
+def test_an_edit_ends_the_run_and_gets_its_own_answer(running):
+    before = running.read(".comparison")
+    running.type("turnout", "100 %")
+    running.answer()
+
+    assert running.read(".comparison") != before
+    assert count_seeds(running) == (1, 900)
+    assert running.page.locator(".status progress").count() == 0

@@ -1,0 +1,113 @@
+"""The browser's Print command gives the whole report on the Report tab, and a legible scenario on the other."""
+
+import subprocess
+
+import pytest
+
+from tests.support.report.paper import printed, squeezed
+from tests.support.requirements import require
+from tests.support.workbench.tasks import link, open_link
+from tests.support.workbench.users import DESK, SITE, TWO_FRAMES, Mouse
+
+WORDS = "(key) => SITE.words.en.page[key]"
+ONE_MARK = """\
+ipchain: 1
+title: "One mark </style><b id=planted>"
+offices: [DE, FR, IT]
+parties: {ann: {name: Ann, home: DE}}
+duration: 1 min
+steps:
+  - {at: 5 s, register: {right: nova, kind: trade-mark, at_office: DE, owner: ann, words: NOVA}}
+"""
+
+
+def open_report(user):
+    user.press(user.run(WORDS, "tab-page"))
+    report = user.page.frame_locator(".page iframe")
+    report.locator("footer .tools").wait_for()
+    return report
+
+
+@pytest.mark.parametrize("name", ["cable-cut", "a-third-stays-away"])
+def test_the_report_tab_prints_the_same_sheets_as_the_file(user, browser, tmp_path, name):
+    user.go(name)
+    last_words = open_report(user).locator("footer .note").inner_text()
+    paper = printed(user.page, tmp_path / "tab.pdf")
+    with browser.new_context(viewport=DESK) as context:
+        page = context.new_page()
+        page.goto((SITE / "pages" / f"{name}.en.html").as_uri())
+
+        assert paper == printed(page, tmp_path / "file.pdf")
+    assert squeezed(last_words[-30:]) in paper.sheets[-1]
+
+
+def test_an_own_report_prints_with_the_sections_that_the_reader_opened(user, tmp_path):
+    open_link(user, ONE_MARK)
+    report = open_report(user)
+    definition = report.locator(".glossary dd").first.text_content()[:20]
+    closed = printed(user.page, tmp_path / "closed.pdf")
+    user.run("() => addEventListener('message', () => (globalThis.hasMessage = true), { once: true })")
+    report.locator("#glossary summary").click()
+    user.wait("() => globalThis.hasMessage")
+
+    assert squeezed("</style><b id=planted>") in closed.sheets[0]
+    assert closed.sheets_with(definition) < printed(user.page, tmp_path / "open.pdf").sheets_with(definition)
+
+
+def test_the_copy_for_the_printer_runs_nothing_and_is_gone_afterwards(browser, address):
+    planted = """<p id="text">Text</p><script>top.hasRun = true</script><iframe srcdoc="x"></iframe>
+      <img src="data:," onerror="top.hasRun = true"><meta http-equiv="refresh" content="0; url=#moved">"""
+    with browser.new_context() as context:
+        context.add_init_script("delete globalThis.WebAssembly")
+        real = (SITE / "pages" / "cable-cut.en.html").read_text(encoding="utf-8")
+        context.route("**/pages/*", lambda route: route.fulfill(body=real.replace("<main>", f"<main>{planted}")))
+        user = Mouse(context.new_page())
+        user.page.goto(f"{address}#cable-cut")
+        user.press(user.run(WORDS, "tab-page"))
+        user.wait("() => dispatchEvent(new Event('beforeprint')) && Boolean(document.querySelector('#text'))")
+        user.wait("() => document.querySelector('img').complete")
+        user.run(TWO_FRAMES)
+
+        assert user.page.locator("body:has(#text) :is(script, iframe, meta)").count() == 0
+        assert not user.run("() => globalThis.hasRun")
+        assert user.page.locator(".page iframe").get_attribute("sandbox") == "allow-scripts"
+        user.run("() => dispatchEvent(new Event('afterprint'))")
+        assert user.page.locator("body").count() == 1
+        assert user.run("() => document.adoptedStyleSheets.length") == 0
+
+
+def test_the_print_button_opens_the_browsers_dialog(user):
+    user.go("cable-cut")
+    open_report(user)
+    user.run("() => addEventListener('beforeprint', () => (globalThis.isPrinting = true), { once: true })")
+    user.press(user.run(WORDS, "print"))
+
+    user.wait("() => globalThis.isPrinting")
+
+
+def test_from_a_disk_the_print_button_opens_the_report_in_its_own_tab(browser, tmp_path):
+    with browser.new_context() as context:
+        user = Mouse(context.new_page())
+        user.page.goto(f"{(SITE / 'index.html').as_uri()}#cable-cut")
+        open_report(user)
+        with context.expect_page() as opened:
+            user.press(user.run(WORDS, "print"))
+
+        opened.value.wait_for_url("**/pages/cable-cut.en.html*")
+        assert printed(user.page, tmp_path / "tab.pdf").sheets_with(user.run(WORDS, "print-from-file")) == 1
+
+
+def test_a_switch_that_is_on_prints_filled_though_backgrounds_are_off(user, tmp_path):
+    user.go(link(ONE_MARK))
+    user.answer()
+    open_report(user)
+    printed(user.page, tmp_path / "report.pdf")
+    user.press("Scenario")
+    # A colour that nothing else has.
+    user.run("() => document.querySelector('.switch[aria-checked=true]').style.setProperty('--blue', '#0f0')")
+    user.page.pdf(path=tmp_path / "scenario.pdf", print_background=False)
+    command = [require("pdftoppm"), "-r", "96", tmp_path / "scenario.pdf"]
+    pixels = subprocess.run(command, capture_output=True, check=True).stdout
+
+    assert b"\x00\xff\x00" * 10 in pixels
+    assert pixels.count(b"\x00\xff\x00") > 250, "the border alone has about 100 pixels"
