@@ -6,7 +6,7 @@ const STYLE = /<style>(.*?)<\/style>/gs;
 const ACTIVE_ELEMENTS = "script, iframe, object, embed, link, meta, base";
 
 /** Have the browser print this report, which `frame` shows, instead of the page. Returns the function that ends this. */
-export function printInstead(html: string, frame: RefObject<HTMLIFrameElement>): () => void {
+export function printInstead(html: string, frame: RefObject<HTMLIFrameElement | null>): () => void {
   const listening = new AbortController();
   const { signal } = listening;
   let openFolds: unknown[] = [];
