@@ -160,7 +160,8 @@ Reports give the office with the most downtime beside the ledger.
 
 PBFT, HotStuff, Tendermint and authority replace a leader only when a request waits,
 and only requests show the effect of loss or delay.
-If such a fault meets no request, the value is a lower bound.
+If such a fault meets no request at a healthy office, the value is a lower bound.
+Requests at a Byzantine office never count: it may serve its own clients and hold up all others.
 A limit is then NOT TESTED only if counting all of that time would break it.
 A rotating protocol meets a crashed leader more often under load, so compare `downtime.max` across loads.
 
@@ -258,14 +259,15 @@ In a round trip, a right of a kind that the other office does not register is lo
 
 ### Outcomes in reports
 
-The [terminal](terminal.md), the report's tiles and the lines "Interoperability" in `summary.md` use these words:
+The [terminal](terminal.md), the report's tiles and the lines "Interoperability" in `summary.md` use these words.
+The tiles name the territory instead of the code.
 
 | Words | Meaning |
 | --- | --- |
 | effective in EM | Every target there is effective. |
 | not GB, not effective in GB | No target there is effective. |
 | only some effective in GB | Some targets there are effective, and some are not. |
-| some effective in GB, some unknown in GB | The effect of some targets there is not known. |
+| some effective in GB (the rest unknown) | The effect of the other targets there is not known. |
 | effect unknown in QA | The effect there is not known. |
 | in 9 jurisdictions | More than six are counted, not named. |
 | 2 reached no office | These generated filings were not committed, so the trace names no jurisdiction. |

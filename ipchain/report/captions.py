@@ -23,7 +23,7 @@ from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import Fault
-from ipchain.scenario.sections.steps import Step, Vote
+from ipchain.scenario.sections.steps import Extend, Step, Vote
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Section
 from ipchain.simulator.facts.run_facts import RunFacts
@@ -35,10 +35,13 @@ def caption_step(
     """Return the caption of a step. With `ballot_outcomes`, a generated one lists only the counted ballots."""
     generated = _generate_step_caption(step, names)
     caption = _prefer_authored(generated, step.say, scenario)
-    if caption.own or not ballot_outcomes or not isinstance(step.act, Vote):
+    if caption.own:
         return caption
-    counted_step = replace(step, act=keep_counted_ballots(step.act, ballot_outcomes))
-    return names.build_localized_text(partial(format_caption_of_step, counted_step))
+    if ballot_outcomes and isinstance(step.act, Vote):
+        return _generate_step_caption(replace(step, act=keep_counted_ballots(step.act, ballot_outcomes)), names)
+    if isinstance(step.act, Extend) and names.is_validation(step.act):
+        return _generate_step_caption(replace(step, act=replace(step.act, route="validation")), names)
+    return caption
 
 
 def caption_finished_step(run: RunFacts, step: Step) -> LocalizedText:

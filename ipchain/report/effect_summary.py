@@ -1,22 +1,22 @@
 """Summarises where the filings abroad, assignments and licences of a run took legal effect.
 
 `summary.json` has one `TransactionEffects` for each of these kinds of step ("verbs"). The summary's lines, the tiles
-and the terminal word it alike, as in `assignment effective in EM, not GB`. A "target" is an office at which a
-transaction is meant to take effect.
+and the terminal word it alike, as in `assignment effective in EM, not GB`; only the tiles have names for the codes.
+A "target" is an office at which a transaction is meant to take effect.
 """
 
-from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import chain
-from typing import Annotated, Final, Literal, NamedTuple
+from typing import Annotated, Final, NamedTuple
 
 from msgspec import Meta, Struct
 
 from ipchain.analysis.metrics.outcome_metrics import list_target_offices, measure_outcome
 from ipchain.analysis.metrics.outcomes import Transaction
 from ipchain.report.answers.figures import get_outcomes
+from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.sections.metric_words import OUTCOME_VERBS
-from ipchain.sentences.clauses import make_literal_clause
+from ipchain.sentences.clauses import answer_clause, make_literal_clause
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
 from ipchain.simulator.facts.run_facts import RunFacts
@@ -25,15 +25,16 @@ _say: Final = Section("run-measures")
 
 _MAX_NAMED_OFFICES: Final = 6
 
-_Effect = Literal["effective", "ineffective", "mixed", "unknown"]
-"""`mixed`: some transactions are effective at an office, and others are not."""
-
-_KEY_BY_EFFECT: Final[dict[_Effect, str]] = {
-    "effective": "effective-in",
-    "ineffective": "not-in",
-    "mixed": "only-some-in",
-    "unknown": "unknown-in",
+_KEY_BY_RESULTS: Final = {
+    ("effective",): "effective-in",
+    ("ineffective",): "not-in",
+    ("unknown",): "unknown-in",
+    ("effective", "ineffective"): "only-some-in",
+    ("effective", "ineffective", "unknown"): "only-some-known-in",
+    ("effective", "unknown"): "some-effective-in",
+    ("ineffective", "unknown"): "some-not-in",
 }
+"""The clause for the offices at which the transactions had these results, in the order of the clauses."""
 
 
 class TransactionEffects(Struct, frozen=True, kw_only=True):
@@ -47,14 +48,6 @@ class TransactionEffects(Struct, frozen=True, kw_only=True):
     unknown_in: Annotated[tuple[str, ...], Meta(description="where the effect of at least one is not known")]
     max_days: Annotated[int | None, Meta(description="the longest time to effect")]
     undelivered: Annotated[int, Meta(description="generated filings that never reached an office")] = 0
-
-
-class _OfficeGroup(NamedTuple):
-    """The offices with one effect. If `is_partial`, only some of the transactions have that effect there."""
-
-    effect: _Effect
-    offices: Sequence[str]
-    is_partial: bool = False
 
 
 class EffectClause(NamedTuple):
@@ -117,54 +110,45 @@ def name_transactions(effects: TransactionEffects) -> tuple[Sentence, Sentence]:
     return subject, _say(f"opening-{number}", subject=subject)
 
 
-def describe_effects(effects: TransactionEffects) -> list[EffectClause]:
-    """Say where the transactions are effective, in a clause for each group of offices: `effective in EM`, `not GB`."""
+def describe_effects(effects: TransactionEffects, names: RunNames | None = None) -> list[EffectClause]:
+    """Say where the transactions are effective, in a clause for each group of offices: `effective in EM`, `not GB`.
+
+    With `names`, a territory replaces each code: `effective in the EU`.
+    """
+    offices_by_results = _group_offices(effects)
     clauses: list[EffectClause] = []
-    for effect, offices, is_partial in _group_offices(effects):
-        is_negated = effect == "ineffective" and not is_partial
-        key = _KEY_BY_EFFECT[effect]
-        if is_partial:
-            key = f"some-{key}"
-        elif is_negated and clauses:
-            key = "not"  # the clause before it has said "effective in"
-        text = _say(key, offices=_name_offices(offices, is_negated=is_negated))
-        clauses.append(EffectClause(text, is_shortfall=is_partial or effect != "effective"))
+    for results, key in _KEY_BY_RESULTS.items():
+        if offices := offices_by_results.get(results):
+            is_negated = key == "not-in"
+            places = _name_offices(offices, names, is_negated=is_negated)
+            text = _say("not" if is_negated and clauses else key, offices=places)  # "effective in" is said only once
+            clauses.append(EffectClause(text, is_shortfall=key != "effective-in"))
     if effects.undelivered:
         clauses.append(EffectClause(_say("undelivered", count=Count(effects.undelivered)), is_shortfall=True))
     return clauses
 
 
-def _group_offices(effects: TransactionEffects) -> list[_OfficeGroup]:
-    """Group the offices by effect, in this order. Empty groups are left out.
-
-    1. Uniform: all transactions have the same effect at the office.
-    2. Mixed: some are effective there, and some are ineffective.
-    3. Partial: only some have the group's effect there. An office may be in several such groups.
-    """
-    offices_by_effect: dict[_Effect, Sequence[str]] = {
+def _group_offices(effects: TransactionEffects) -> dict[tuple[str, ...], list[str]]:
+    """Group the offices by the results that the transactions had there. Each office is in one group."""
+    offices_by_result = {
         "effective": effects.effective_in,
         "ineffective": effects.ineffective_in,
         "unknown": effects.unknown_in,
     }
-    effect_counts = Counter(chain.from_iterable(offices_by_effect.values()))
-    mixed_offices = [office for office in effects.effective_in if office in effects.ineffective_in]
-
-    uniform_groups = []
-    partial_groups = []
-    for effect, offices in offices_by_effect.items():
-        uniform_groups.append(_OfficeGroup(effect, [office for office in offices if effect_counts[office] == 1]))
-        partial_offices = [office for office in offices if effect_counts[office] > 1]
-        if effect != "unknown":  # the mixed group already says "effective" and "ineffective" of its offices
-            partial_offices = [office for office in partial_offices if office not in mixed_offices]
-        partial_groups.append(_OfficeGroup(effect, partial_offices, is_partial=True))
-    groups = (*uniform_groups, _OfficeGroup("mixed", mixed_offices), *partial_groups)
-    return [group for group in groups if group.offices]
+    groups: dict[tuple[str, ...], list[str]] = {}
+    for office in dict.fromkeys(chain.from_iterable(offices_by_result.values())):
+        results = tuple(result for result, offices in offices_by_result.items() if office in offices)
+        groups.setdefault(results, []).append(office)
+    return groups
 
 
-def _name_offices(offices: Sequence[str], *, is_negated: bool) -> Sentence:
+def _name_offices(offices: Sequence[str], names: RunNames | None, *, is_negated: bool) -> Sentence:
     if len(offices) > _MAX_NAMED_OFFICES:
         return _say("jurisdictions", count=len(offices))
-    *others, last = offices
+    *others, last = (
+        answer_clause("territories", offices=names.office(code)) if names else make_literal_clause(code)
+        for code in offices
+    )
     if not others:
-        return make_literal_clause(last)
+        return last
     return _say("any-office" if is_negated else "all-offices", offices=tuple(others), last=last)

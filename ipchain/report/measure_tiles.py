@@ -1,7 +1,7 @@
 """Builds the tiles of a run's headline measures, for the HTML report and the workbench.
 
-A tile is a value with a label, such as `4.4 s` and `downtime`; `measures` supplies both. It is marked if the scenario
-sets a limit on its metric (an expectation such as "downtime below 3 s") and that limit failed.
+A tile is a value with a label, such as `4.4 s` and `ledger downtime`; `measures` supplies both. It is marked if the
+scenario sets a limit on its metric (an expectation such as "downtime below 3 s") and that limit failed.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
@@ -26,7 +26,9 @@ from ipchain.report.measures import (
     build_link_headlines,
     build_no_effects_headline,
     build_replica_headlines,
+    find_worst_office,
 )
+from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Limit
 from ipchain.scenario.sections.metric_words import OUTCOME_VERBS
@@ -36,7 +38,15 @@ from ipchain.simulator.facts.run_facts import RunFacts
 EFFECT_KEYS: Final = {verb: f"effect_{verb}" for verb in OUTCOME_VERBS}
 """The key of the tile that says where the transactions with a verb are effective."""
 
-_CONSENSUS_ORDER: Final = ("time_to_final", "downtime", "leader_changes", "requests", "committed_load", "warm_up")
+_CONSENSUS_ORDER: Final = (
+    "time_to_final",
+    "downtime",
+    "office_downtime",
+    "leader_changes",
+    "requests",
+    "committed_load",
+    "warm_up",
+)
 _GOVERNANCE_ORDER: Final = ("motions", "rule", "blockers")
 
 _MaxDays = Mapping[tuple[str, str], Fraction | int | None]
@@ -63,7 +73,8 @@ def build_measure_tiles(run: RunFacts) -> tuple[MeasureTile, ...]:
         tiles += _build_tiles(ledger, "consensus", name, build_consensus_headlines(ledger), _CONSENSUS_ORDER)
 
     if effects := tuple(summarise_effects(run)):
-        tiles += build_effect_tiles(effects, _measure_max_days(run, effects), run.scenario, _list_failed_ids(run))
+        max_days = _measure_max_days(run, effects)
+        tiles += build_effect_tiles(effects, max_days, run.scenario, run.names, _list_failed_ids(run))
     else:
         # There is no target to measure, so a limit on effects is not tested, and cannot have failed.
         headline = build_no_effects_headline(run)
@@ -89,12 +100,16 @@ def _measure_max_days(run: RunFacts, all_effects: Iterable[TransactionEffects]) 
 
 
 def build_effect_tiles(
-    all_effects: Iterable[TransactionEffects], max_days: _MaxDays, scenario: Scenario, failed_ids: Sequence[str]
+    all_effects: Iterable[TransactionEffects],
+    max_days: _MaxDays,
+    scenario: Scenario,
+    names: RunNames,
+    failed_ids: Sequence[str],
 ) -> Iterator[MeasureTile]:
     """Build a tile for each kind of transaction. `failed_ids` are the ids of the checks that failed."""
     limits = _find_failed_limits(scenario, failed_ids)
     for effects in all_effects:
-        headline = build_effects_headline(effects)
+        headline = build_effects_headline(effects, names)
         if scenario.ledger:
             headline = headline.qualify("on-all-ledgers")
         limit_id = next((name for name, limit in limits.items() if _shows_shortfall(effects, max_days, limit)), "")
@@ -135,8 +150,18 @@ def _build_tiles(
 ) -> Iterator[MeasureTile]:
     limits = _find_failed_limits(run.scenario, _list_failed_ids(run))
     for key in sorted(headlines, key=order.index) if order else headlines:
-        limit_id = next((name for name, limit in limits.items() if limit.metric == key), "")
+        limit_id = next((name for name, limit in limits.items() if _find_tile_key(run, limit) == key), "")
         yield _build_tile(topic, key, ledger, headlines[key], limit_id)
+
+
+def _find_tile_key(run: RunFacts, limit: Limit) -> str | None:
+    """Find the tile that shows what a limit is about. None for the downtime of an office that no tile shows."""
+    if limit.metric != "downtime" or limit.at_office is None:
+        return limit.metric
+    worst = find_worst_office(run)
+    if worst is None:  # no office had much more downtime than the ledger
+        return "downtime"
+    return "office_downtime" if worst.office == limit.at_office else None
 
 
 def _build_tile(topic: Topic, key: str, ledger: str, headline: Headline, failed_limit: str) -> MeasureTile:

@@ -16,6 +16,7 @@ import ipchain
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.report.summary import collect_run_inputs, summarise
+from ipchain.sentences.catalogue import load_section
 from ipchain.simulator.runner import run
 from tests.campaigns import effective_share, request_accounts
 
@@ -28,6 +29,7 @@ STAMPS = {
     "nothing-to-judge": "Nothing to judge",
 }
 TILE = re.compile(r'<li data-measure="(\w+)".*?<b[^>]*>([^<]*).*?<span>([^<]*)</span>')
+PLACES = re.compile(r"([A-Z]?[a-z][a-z ]+) ([A-Z]{2}(?:(?:, | and | or )[A-Z]{2})*)( \([a-z ]+ unknown\))?")
 RESULTS_BY_WORD = {"unknown": "unknown_in", "not": "ineffective_in", "effective": "effective_in"}
 CONSTITUTION_TILES = {"motions", "rule", "blockers"}
 
@@ -71,7 +73,7 @@ def agrees_on_time(metric, stat, value):
         return value == "not measured"
     if not exact_us and metric["name"] == "downtime":
         if not is_lower_bound:
-            return value == "No downtime"
+            return value == "0 s"
         return value == ("not known" if metric["unfinished"] else "not observed")
     return is_rounded_time(value, exact_us) and value.startswith("at least") == is_lower_bound
 
@@ -86,12 +88,16 @@ def agrees_on_requests(counts, value, label):
 def agrees_on_places(effects, value, label):
     """A tile names a few offices, and counts many. In the random runs, only a uniform effect has that many."""
     value = value.replace(f"{len(effects['effective_in'])} jurisdictions", ", ".join(effects["effective_in"]))
+    for code, place in load_section("en", "word-place").items():
+        value = value.replace(place, code)
     offices = {"effective_in": set(), "ineffective_in": set(), "unknown_in": set()}
-    for words, names in re.findall(r"([A-Z]?[a-z][a-z ]+) ([A-Z]{2}(?:(?:, | and | or )[A-Z]{2})*)", value):
+    for words, names, remark in re.findall(PLACES, value):
         result = next((key for word, key in RESULTS_BY_WORD.items() if word in words.lower()), None)
         offices[result].update(re.findall("[A-Z]{2}", names))
         if "only some" in words.lower():  # and the others are not
             offices["ineffective_in"].update(re.findall("[A-Z]{2}", names))
+        if remark:
+            offices["unknown_in"].update(re.findall("[A-Z]{2}", names))
     counts = [effects["transactions"]] if effects["transactions"] > 1 else []
     days = [effects["max_days"]] if effects["max_days"] else []
     return (
@@ -112,6 +118,9 @@ def agrees_with_summary(summary, key, value, label):
             return is_marked and agrees_on_time(metric, "p95", value)
         case "downtime":
             return agrees_on_time(metric, "total", value)
+        case "office_downtime":
+            detail = metrics["downtime"]["detail"]
+            return is_rounded_time(value, max(time_us for code, time_us in detail.items() if code.isupper()))
         case "disagreement_time":
             return is_rounded_time(value, metric["stats"]["max"])
         case "leader_changes":

@@ -189,4 +189,4 @@ steps:
   - extend: {right: nova, at_office: EM, to: [GB, JP]}
 """
     _, page = run_file(tmp_path, text)
-    assert "Effective in GB and JP filing abroad" in page
+    assert "Effective in the United Kingdom and Japan filing abroad" in page

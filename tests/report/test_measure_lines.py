@@ -24,28 +24,28 @@ def lines_of(text):
 
 def test_what_was_not_measured_is_never_zero():
     lines = lines_of(IDLE)
-    assert lines["consensus"] == "no requests; no downtime; 0 leader changes; commit latency not measured"
+    assert lines["consensus"] == "no requests; ledger downtime 0 s; 0 leader changes; commit latency not measured"
     assert lines["interoperability"] == "no cross-office filing, assignment or licence"
     assert lines["governance"].endswith("; no motions")
 
 
 FILING = "  - {at: 1 s, register: {right: nova, kind: trade-mark, at_office: EM, owner: Ann}}\n"
 ONE_FILING = IDLE.replace("3 s", "8 s") + "parties: [Ann, Bob]\nsteps:\n" + FILING
-UNOBSERVED = "downtime not observed during a fault without requests"
+UNOBSERVED = wording("measures.unobserved-fault")
 
 
 @pytest.mark.parametrize(
     ("faults", "downtime"),
     [
-        ("", "no downtime"),
-        ("{at: 3 s, for: 2 s, crash: EM}", "downtime 2 s"),
-        ("{at: 500 ms, for: 2 s, crash: US}", "no downtime (worst office: US, 2 s)"),
-        ("{at: 3 s, crash: all}", "downtime at least 5 s"),
+        ("", "ledger downtime 0 s"),
+        ("{at: 3 s, for: 2 s, crash: EM}", "ledger downtime 2 s"),
+        ("{at: 500 ms, for: 2 s, crash: US}", "ledger downtime 0 s; USPTO down 2 s (worst office)"),
+        ("{at: 3 s, crash: all}", "ledger downtime at least 5 s"),
     ],
 )
 def test_the_consensus_line_has_the_account_and_the_downtime(faults, downtime):
-    account, latency, actual_downtime, _ = lines_of(f"{ONE_FILING}faults: [{faults}]\n")["consensus"].split("; ")
-    assert (account, actual_downtime) == ("1 of 1 committed", downtime)
+    account, latency, *downtimes, _ = lines_of(f"{ONE_FILING}faults: [{faults}]\n")["consensus"].split("; ")
+    assert (account, "; ".join(downtimes)) == ("1 of 1 committed", downtime)
     assert latency.endswith("(max)")
 
 
@@ -53,16 +53,16 @@ def test_the_consensus_line_has_the_account_and_the_downtime(faults, downtime):
 @pytest.mark.parametrize(
     ("fault", "downtime"),
     [
-        ("clog: {office: JP}", "no downtime (worst office: JP, 2 s)"),
-        ("partition: {isolate: JP}", "no downtime (worst office: JP, 2 s)"),
-        ("lose: {office: JP, share: 100 %}", "no downtime (worst office: JP, 2 s)"),
-        ("garble: {office: JP, share: 100 %}", "no downtime (worst office: JP, 2 s)"),
+        ("clog: {office: JP}", "ledger downtime 0 s; JPO down 2 s (worst office)"),
+        ("partition: {isolate: JP}", "ledger downtime 0 s; JPO down 2 s (worst office)"),
+        ("lose: {office: JP, share: 100 %}", "ledger downtime 0 s; JPO down 2 s (worst office)"),
+        ("garble: {office: JP, share: 100 %}", "ledger downtime 0 s; JPO down 2 s (worst office)"),
         ("lose: {office: JP, share: 50 %}", UNOBSERVED),
     ],
 )
 def test_a_fault_between_requests_is_downtime_of_its_office_or_unobserved(fault, downtime):
     line = lines_of(f"{ONE_FILING}faults: [{{at: 3 s, for: 2 s, {fault}}}]\n")["consensus"]
-    assert line.split("; ")[2] == downtime
+    assert "; ".join(line.split("; ")[2:-1]) == downtime
 
 
 @pytest.mark.slow
@@ -128,4 +128,4 @@ def test_a_crash_that_waits_for_its_moment_is_an_outage_only_from_then():
 def test_the_consensus_line_names_an_office_that_was_down_much_longer_than_the_ledger():
     faults = "faults: [{at: 3 s, for: 1 s, crash: EM}, {at: 2 s, for: 11 s, crash: US}]\n"
     line = lines_of(ONE_FILING.replace("8 s", "15 s") + faults)["consensus"]
-    assert line.split("; ")[2] == "downtime 1 s (worst office: US, 11 s)"
+    assert line.split("; ")[2:4] == ["ledger downtime 1 s", "USPTO down 11 s (worst office)"]

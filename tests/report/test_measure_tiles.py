@@ -13,6 +13,7 @@ from ipchain.report.measure_tiles import build_measure_tiles
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.report.terminal.measures import format_measures
 from ipchain.report.terminal.printable import PrintableRun
+from ipchain.scenario.completing.country_names import find_country_name
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import load_section
 from ipchain.simulator.facts.run_facts import RunFacts
@@ -41,12 +42,12 @@ def test_the_demo_has_the_measures_of_all_three_topics():
     tiles = build_tiles(load("tour"))
     assert [(tile.value.en, tile.label.en) for tile in tiles.values()] == [
         ("4.4 s", wording("tile-label.time-of-few", metric="commit latency")),
-        ("4.4 s", "downtime"),
+        ("4.4 s", wording("tile-label.downtime-of")),
         ("1", wording("tile-label.leader-changes", count=1)),
         ("9 of 9", wording("tile-label.requests-committed")),
-        ("Effective in GB", "filing abroad"),
-        ("Effective in EM, not GB", "assignment"),
-        ("Effective in EM, not GB", "licence"),
+        ("Effective in the United Kingdom", "filing abroad"),
+        ("Effective in the EU, not the United Kingdom", "assignment"),
+        ("Effective in the EU, not the United Kingdom", "licence"),
         ("1 of 1", wording("tile-label.motions", count=1)),
         ("3 of 4 votes", wording("tile-label.needs")),
         ("2 offices", wording("tile-label.block-together")),
@@ -76,19 +77,27 @@ SURRENDERED_MARK = BASE | {
     ],
 }
 EFFECTS = {
-    "tour": ("tour", ["Effective in GB", "Effective in EM, not GB", "Effective in EM, not GB"]),
+    "tour": ("tour", ["Effective in the United Kingdom", *["Effective in the EU, not the United Kingdom"] * 2]),
     "several dealings": (
-        "licence-conflict", ["Effective in EM", "Effective in EM, only some effective in CH"],
+        "licence-conflict", ["Effective in the EU", "Effective in the EU, only some effective in Switzerland"],
     ),
-    "a refused filing": ("late-refusal", ["Effective in EM and RU, not US"]),
-    "two ledgers": ("two-registers", ["Effective in RU", "Some effective in RU, some unknown in RU"]),
+    "a refused filing": ("late-refusal", ["Effective in the EU and Russia, not the United States"]),
+    "two ledgers": ("two-registers", ["Effective in Russia", "Some effective in Russia (the rest unknown)"]),
     "none": ("leader-crash", []),
     "unknown law": (
-        build_sale(["QA"], ("assign", {})), ["Effect unknown in QA", "Effective in EM, effect unknown in QA"],
+        build_sale(["QA"], ("assign", {})), ["Effect unknown in Qatar", "Effective in the EU, effect unknown in Qatar"],
     ),
     "many offices": (build_sale(MANY), ["Effective in 8 jurisdictions"]),
     "all refused": (SURRENDERED_MARK, ["all refused"]),
 }  # fmt: skip
+
+
+def replace_places_by_codes(text, language):
+    """The terminal and the summary's lines have codes where a tile has names."""
+    places = {**load_section(language, "word-place"), "QA": find_country_name("QA").text(language)}
+    for code, place in places.items():
+        text = text.replace(place, code)
+    return text.replace(" ", "").lower()
 
 
 def print_measures(summary, language):
@@ -111,23 +120,25 @@ def test_tiles_terminal_and_summary_say_alike_where_each_dealing_is_effective(ca
 
     line = next(line.text for line in summary.measures if line.topic == "interoperability")
     for language in ("en", "zh"):
-        terminal = print_measures(summary, language).lower()
+        terminal = replace_places_by_codes(print_measures(summary, language), language)
         for tile in tiles:
-            value = tile.value.in_language(language).lower()
-            subject = re.split("[;\N{FULLWIDTH SEMICOLON}]", tile.label.in_language(language).lower())[0]
+            value = replace_places_by_codes(tile.value.in_language(language), language)
+            label = replace_places_by_codes(tile.label.in_language(language), language)
+            subject = re.split("[;\N{FULLWIDTH SEMICOLON}]", label)[0]
             statement = rf"{re.escape(subject)}\W*{re.escape(value)}"
             assert re.search(statement, terminal)
-            assert case == "all refused" or re.search(statement, line.in_language(language).lower())
+            summary_line = replace_places_by_codes(line.in_language(language), language)
+            assert case == "all refused" or re.search(statement, summary_line)
 
     for tile in tiles:
         assert not tile.value.zh.isascii()
-        assert re.findall(r"[A-Z]{2}|\d+", tile.value.zh) == re.findall(r"[A-Z]{2}|\d+", tile.value.en)
+        assert not re.search("[A-Z]{2}", tile.value.zh)
 
 
 def test_generated_filings_that_reached_no_office_are_counted_beside_the_places():
     load = {"rate": "2 / s", "at_offices": ["EM"], "mix": {"register": 1, "extend": 3}, "to": ["JP"]}
     tiles = build_tiles_with(load=load, faults=[{"at": "6 s", "crash": ["GB", "JP"]}])
-    assert re.fullmatch(r"Effective in JP, \d+ reached no office", tiles["effect_extend"].value.en)
+    assert re.fullmatch(r"Effective in Japan, \d+ reached no office", tiles["effect_extend"].value.en)
 
 
 @pytest.mark.parametrize(
@@ -183,6 +194,36 @@ def test_a_wait_that_never_ended_is_a_lower_bound():
     tiles = build_tiles_with(**ONE_FILING, faults=[{"at": "2 s", "crash": ["EM", "GB"]}])
     assert tiles["time_to_final"].value.en == "at least 9 s"
     assert (tiles["requests"].value.en, tiles["requests"].label.en) == ("0 of 1", "committed, 1 pending")
+
+
+@pytest.mark.parametrize(
+    ("scope", "keys"),
+    [({"at_office": "GB"}, ["office_downtime"]), ({"at_office": "JP"}, []), ({}, [])],
+    ids=["the worst office", "another office", "the ledger"],
+)
+def test_the_worst_office_has_its_own_tile_and_takes_its_own_limit(scope, keys):
+    faults = [{"at": "5 s", "for": "4 s", "crash": "GB"}, {"at": "10 s", "for": "1 s", "crash": "JP"}]
+    limit = {"limit": {"metric": "downtime", "below": "500 ms"} | scope}
+    consensus = {"protocol": "raft", "first_leader": "EM"}
+    tiles = build_tiles_with(**ONE_FILING, consensus=consensus, faults=faults, expect=[limit])
+
+    ledger, office = tiles["downtime"], tiles["office_downtime"]
+    assert (ledger.value.en, ledger.label.en) == ("0 s", wording("tile-label.downtime-of"))
+    assert (office.value.en, office.label.en) == ("4 s", wording("tile-label.office-downtime", office="UKIPO"))
+    assert [key for key, tile in tiles.items() if tile.failed_limit] == keys
+
+
+@pytest.mark.parametrize(("office", "value"), [("QM", "not observed"), ("JP", "0 s")], ids=["Byzantine", "healthy"])
+def test_only_a_request_at_a_healthy_office_tests_a_fault_and_the_tile_says_so(office, value):
+    tile = build_tiles_with(
+        parties=["Ann"],
+        steps=[FILING | {"register": FILING["register"] | {"at_office": office}}],
+        offices={"QM": {"name": "Examplia", "near": "EM"}, "GB": {}, "JP": {}, "US": {}},
+        consensus={"protocol": "raft", "first_leader": "QM"},
+        faults=[{"at": "2 s", "for": "5 s", "byzantine": {"office": "QM", "behaviour": "equivocate"}}],
+    )["downtime"]
+    assert tile.value.en == value
+    assert ("healthy" in tile.label.en) == (office == "QM")
 
 
 def test_a_failed_limit_marks_only_the_tile_of_its_metric():

@@ -3,6 +3,7 @@
 In `STORY`, Japan is sold and resold, class 25 is sold in the UK, and class 25 in Switzerland is sold and bought back.
 """
 
+import re
 from datetime import date
 from functools import cache
 from xml.etree import ElementTree as ET
@@ -487,6 +488,15 @@ def test_the_page_labels_the_classes_of_different_owners(language, plural):
 
     assert wording("picture.owners-of-part", language, owners="Bob", part=classes) in html
     assert wording("picture.owners-of-parts", language, count=3) in html
+
+
+@pytest.mark.slow
+def test_a_bar_that_is_too_short_for_the_classes_still_names_the_owners():
+    html = ipchain.run("part-of-a-mark").report().html
+    labels = re.findall(r'<svg class="bar is-(?:on|past)".*?<text[^>]*>([^<]*)</text>', html)
+
+    assert labels[:3] == ["Lumen Works", "Lumen, Umbra", "L, U, V"]
+    assert labels[-2:] == ["L, U", "L, U, V"]  # JPO learns of the first sale late
 
 
 # ---- metrics ------------------------------------------------------------------------------------------

@@ -31,8 +31,8 @@ function listMeasures({ latest, pinned }: Story): Measure[] {
 function describeChange(tile: Tile, earlier: Tile | undefined): string {
   if (!earlier) return say("measure-new");
   if (earlier.value.en !== tile.value.en) return say("was", { outcome: localise(earlier.value) });
-  if (earlier.label.en !== tile.label.en) return say("was", { outcome: localise(earlier.label) });
-  return "";
+  if (earlier.label.en === tile.label.en) return "";
+  return say("was", { outcome: `${localise(earlier.value)} ${localise(earlier.label)}` });
 }
 
 const formatValue = ({ tile, isGone }: Measure) => (isGone ? "–" : localise(tile.value));

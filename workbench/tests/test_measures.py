@@ -88,6 +88,27 @@ def test_a_switch_marks_the_changed_measures_with_their_earlier_values_until_it_
     assert read_tiles(user) == shipped
 
 
+def test_a_fault_of_one_office_changes_its_downtime_and_not_that_of_the_ledger(without_python):
+    user = without_python
+    user.go("cable-cut")
+    user.see(".hint")
+    user.press("Switch: fault 1")
+    user.see(".changed-measure")
+
+    tiles = read_tiles(user)
+    assert tiles["", "downtime"][::2] == ("0 s", "")
+    assert tiles["", "office_downtime"][::2] == ("\N{EN DASH}", "before: 2 min 2 s")
+
+
+def test_a_measure_whose_label_alone_changed_gives_the_earlier_label_with_its_value(user):
+    open_link(user, LEADER_CRASH)
+    value, label, _ = read_tiles(user)["", "office_downtime"]
+    rewrite(user, lambda text: text.replace("DE", "AT"))
+    user.answer()
+
+    assert read_tiles(user)["", "office_downtime"][::2] == (value, f"before: {value} {label}")
+
+
 def test_a_measure_that_comes_or_goes_is_marked_and_so_is_a_failed_limit(user):
     open_link(user, f"{LEADER_CRASH}measure: {{warm_up: 1 s}}\n")
     load = "load: [{register: {kind: trade-mark}, rate: 2 / min}]\n"

@@ -34,7 +34,8 @@ _MAX_SEGMENT_X: Final = 99.4
 class BarSegment(Struct, frozen=True):
     """A segment of a bar in which the office looks the same. `x` and `width` are in per cent of the axis.
 
-    `until` is None if the segment lasts to the end. `text` is the label that fits, and may be empty.
+    `until` is None if the segment lasts to the end. `text` is the label that fits, and may be empty. The page's script
+    chooses again for the real width, and may take one of `shorter_labels`.
     """
 
     since: DatedTime
@@ -43,6 +44,7 @@ class BarSegment(Struct, frozen=True):
     width: float
     appearance: OfficeAppearance
     text: str
+    shorter_labels: tuple[str, ...]
 
 
 class OfficeBar(Struct, frozen=True):
@@ -274,9 +276,9 @@ def _build_bar(
         if appearance.style == "none":
             continue
         width = round(max(_MIN_SEGMENT_WIDTH, end_x - x), 2)
-        segments.append(
-            BarSegment(since, until, min(x, _MAX_SEGMENT_X), width, appearance, _choose_label(appearance, width))
-        )
+        labels = _list_labels(appearance)
+        text = _choose_label(labels, width)
+        segments.append(BarSegment(since, until, min(x, _MAX_SEGMENT_X), width, appearance, text, labels[1:]))
 
     say = describer.say
     phrases = (
@@ -305,13 +307,16 @@ def _find_segment_starts(
     return starts
 
 
-def _choose_label(appearance: OfficeAppearance, width: float) -> str:
-    """Return the full or short label, whichever first fits a segment of this width. Empty if neither does."""
+def _list_labels(appearance: OfficeAppearance) -> tuple[str, ...]:
+    """List the different labels of an appearance, the full one first."""
+    shorter_labels = filter(None, (appearance.short_label, *appearance.abbreviations))
+    return tuple(map(escape_controls, dict.fromkeys((appearance.label, *shorter_labels))))
+
+
+def _choose_label(labels: Sequence[str], width: float) -> str:
+    """Return the first label that fits a segment of this width. Empty if none does."""
     available_pixels = width * DESKTOP_WIDTH / 100 - 6
-    for label in map(escape_controls, (appearance.label, appearance.short_label)):
-        if estimate_text_width(label, 12) <= available_pixels:
-            return label
-    return ""
+    return next((label for label in labels if estimate_text_width(label, 12) <= available_pixels), "")
 
 
 # ---- offices that share a row

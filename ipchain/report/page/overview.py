@@ -51,6 +51,7 @@ _NO_ANSWER: Final = AnswerLayout((), (), None, (), ())
 _SECTIONS_BY_TILE: Final = {
     "time_to_final": ("latency",),
     "downtime": ("measured",),
+    "office_downtime": ("measured",),
     "leader_changes": ("leaders", "measured"),
     "requests": ("throughput",),
     "committed_load": ("throughput",),

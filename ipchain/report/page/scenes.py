@@ -80,12 +80,16 @@ class PictureSource(Struct, frozen=True):
 
 
 class OfficeAppearance(Struct, frozen=True):
-    """How an office appears: a CSS style, a sign such as a tick, a label, and a short label for where room is tight."""
+    """How an office appears: a CSS style, a sign such as a tick, a label, and a short label for where room is tight.
+
+    `abbreviations` name the owners on a bar that is too short even for that, the longest first.
+    """
 
     style: str = "none"
     sign: str = ""
     label: str = ""
     short_label: str = ""
+    abbreviations: tuple[str, ...] = ()
 
 
 class SceneCaption(Struct, frozen=True):
@@ -179,9 +183,7 @@ class SceneDescriber:
         hides_subject = appearance.style == "faint" or self.subject.kind == "leader"
         subject_label = "" if hides_subject else appearance.label
         if condition == "troubled" and subject_label:
-            return OfficeAppearance(
-                style, appearance.sign, say.join_list((subject_label, condition_label)), appearance.short_label
-            )
+            return replace(appearance, style=style, label=say.join_list((subject_label, condition_label)))
 
         sign = {"stopped": _NO, "outside": ""}.get(condition, "!")
         return OfficeAppearance(
@@ -194,6 +196,7 @@ class SceneDescriber:
         code = change.code
         owners = self.format_title(change.title)
         short_owners = self._format_short_title(change.title)
+        first_words = [say.format_owners((owner,)).partition(" ")[0] for owner in change.owners]
 
         # The sign is the initial of the owners of each part, or the number of owners if more than two initials differ.
         initials = "".join(dict.fromkeys(say.format_owners(part.owners)[:1] for part in change.parts)) or owners[:1]
@@ -201,17 +204,20 @@ class SceneDescriber:
 
         if change.owner_names:
             owners = say.localize(change.owner_names)
+            first_words = []  # they are the former names
             if len(change.owners) == 1:
                 short_owners = owners.partition(" ")[0]
                 sign = owners[:1].upper()
 
+        abbreviations = (say.join_list(first_words), say.join_list(word[:1] for word in first_words))
         owner_history = [entry.title for entry in self.subject.tracks[office] if entry.owners]
         has_final_owners = not change.owners or change.title == self._find_final_title(office, owner_history)
 
         if code == "owner":
-            return OfficeAppearance("on" if has_final_owners else "past", sign, owners, short_owners)
+            return OfficeAppearance("on" if has_final_owners else "past", sign, owners, short_owners, abbreviations)
         if code == "contested":
-            return OfficeAppearance("doubt", sign, say.join_list((owners, say("contested"))), short_owners)
+            label = say.join_list((owners, say("contested")))
+            return OfficeAppearance("doubt", sign, label, short_owners, abbreviations)
         if code in APPEARANCES_BY_CODE:
             return self._build_standard_appearance(office, code)
         if self.subject.kind == "ledger":  # the code numbers the branch of a fork
@@ -220,7 +226,7 @@ class SceneDescriber:
         appearance = self._build_status_appearance(code, owners, has_final_owners=has_final_owners)
         has_changed_hands = len(set(owner_history)) > 1
         if has_changed_hands and appearance.style in {"on", "past"}:
-            return replace(appearance, short_label=short_owners)
+            return replace(appearance, short_label=short_owners, abbreviations=abbreviations)
         return appearance
 
     def format_title(self, title: RecordedTitle) -> str:

@@ -32,7 +32,7 @@ function animated(picture, tell) {
   const fit = () => {
     for (const bar of all(".bar")) {
       const [text, room] = [bar.querySelector("text"), bar.width.baseVal.value - 8];
-      const words = [bar.querySelector("title").textContent, bar.dataset.short ?? "", ""];
+      const words = [bar.querySelector("title").textContent, ...JSON.parse(bar.dataset.short ?? "[]"), ""];
       if (room > -8) words.some((word) => { text.textContent = word; return text.getComputedTextLength() <= room; });
     }
   };
