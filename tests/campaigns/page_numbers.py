@@ -90,6 +90,7 @@ def agrees_on_places(effects, value, label):
     value = value.replace(f"{len(effects['effective_in'])} jurisdictions", ", ".join(effects["effective_in"]))
     for code, place in load_section("en", "word-place").items():
         value = value.replace(place, code)
+    value = value.replace("Place ", "")  # an invented office is named "Place QM"
     offices = {"effective_in": set(), "ineffective_in": set(), "unknown_in": set()}
     for words, names, remark in re.findall(PLACES, value):
         result = next((key for word, key in RESULTS_BY_WORD.items() if word in words.lower()), None)
