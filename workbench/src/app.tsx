@@ -9,11 +9,12 @@ import { Front, FrontTools } from "./front";
 import { Harmonisation, HarmonisationTools } from "./harmonisation";
 import { python } from "./python";
 import { Question, Tools } from "./question";
-import { route } from "./route";
+import { route, updateAddress } from "./route";
 import { screen, update } from "./screen";
 import { site } from "./site";
 import { Start } from "./start";
 import { store } from "./storage";
+import { Story } from "./story";
 import type { Role } from "./verification";
 import { localise, lookUp, say } from "./words";
 
@@ -45,7 +46,7 @@ function App() {
           ))}
       </header>
       <p class="note" role="alert">
-        {note}
+        {note || (story && describeStorage(story))}
       </p>
       {story ? <Question story={story} /> : <Page />}
       {!story && (
@@ -56,6 +57,11 @@ function App() {
       {dialog && <Modal key={dialog.title} {...dialog} />}
     </>
   );
+}
+
+function describeStorage({ isStored, notice, id }: Story): string {
+  if (!isStored) return say("not-stored");
+  return notice ? say(notice, { id }) : "";
 }
 
 /** Undo and redo with the usual keys, except in a text field, which has its own history. */
@@ -85,6 +91,7 @@ screen.draw = () => {
   document.documentElement.lang = lookUp("language", "tag") ?? screen.language;
   try {
     document.title = `${screen.story ? localise(getTitle(screen.story)) : say(`title-${screen.page}`)} · ipchain`;
+    updateAddress();
     render(<App />, root);
   } catch (error) {
     showCrash(error);
@@ -102,6 +109,9 @@ addEventListener("hashchange", () => {
   crashNote.remove();
   void route();
 });
+addEventListener("beforeunload", (event) => {
+  if (Story.listOpen().some((story) => !story.isStored)) event.preventDefault();
+});
 addEventListener("keydown", onKey);
 addEventListener("dragover", (event) => event.preventDefault());
 addEventListener("drop", (event) => {
@@ -112,6 +122,6 @@ addEventListener("drop", (event) => {
   void openFiles(files, files.length === 1 ? (zone?.dataset.role as Role | undefined) : undefined);
 });
 document.querySelector(".fallback")?.remove();
-void route();
+void route({ isPageLoad: true });
 // If Python cannot start, the first change says so; reading needs none.
 python.start().catch(() => {});

@@ -10,7 +10,7 @@ import { screen, update } from "./screen";
 import { normalise, hasAll, splitQuery, tokenise } from "./search";
 import { address, findShipped, site } from "./site";
 import { ADVICE_FRAGMENT } from "./start";
-import { Story } from "./story";
+import { nameOf, Story } from "./story";
 import { say } from "./words";
 
 /** The harmonisation table is the last finding of this stream. */
@@ -86,7 +86,7 @@ export function Front() {
           <h2>{say("yours")}</h2>
           {ownStories.map(({ name, title }) => (
             <a key={name} href={fragmentOf(name)} title={name}>
-              {title}
+              {title} {name !== nameOf(name) && <small>{name}</small>}
             </a>
           ))}
         </section>

@@ -8,6 +8,9 @@ export const fromBase64 = (text: string) =>
 
 export const fragmentOf = (name: string) => `#${encodeURIComponent(name)}`;
 
+/** The start of a link, without the text. */
+export const linkPrefixOf = (name: string) => `${fragmentOf(name)}/1/`;
+
 export const CERTIFICATE_FRAGMENT = "#/certificate";
 export const HARMONISATION_FRAGMENT = "#/harmonisation";
 export const START_FRAGMENT = "#/start";
@@ -17,7 +20,7 @@ export async function buildLink(name: string, text: string): Promise<string> {
   const bytes = new Uint8Array(await new Response(deflated).arrayBuffer());
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
   const packed = base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-  return new URL(`${fragmentOf(name)}/1/${packed}`, location.href).href;
+  return new URL(linkPrefixOf(name) + packed, location.href).href;
 }
 
 /** The text in a link. Throws TooLarge as soon as it has unpacked too much, and another error for a damaged link. */

@@ -16,7 +16,7 @@ export function Question({ story }: { story: Story }) {
   const title = getTitle(story);
   useEffect(() => story.scheduleHints(), [story]);
   return (
-    <main key={story.name} class={`question on-${tab}${story.isAnswered ? "" : " stale"}`}>
+    <main key={story.token} class={`question on-${tab}${story.isAnswered ? "" : " stale"}`}>
       <h1 tabIndex={-1} lang={langOf(title)}>
         {localise(title)}
       </h1>

@@ -1,30 +1,52 @@
-// Routing by URL fragment: none is the front page, `#name` a story, `#name/1/...` a story that somebody shared,
+// Routing by URL fragment: none is the front page, `#id` a story of this browser, `#name/1/...` a link,
 // `#/start` and `#/start/question` begin a new story, `#/certificate` verifies a certificate, and
 // `#/harmonisation` and `#/harmonisation/cell` show the harmonisation table.
+// While a story is shown, the address is its link.
 import { MAX_TEXT_BYTES, formatSize } from "./limits";
-import { CERTIFICATE_FRAGMENT, fragmentOf, HARMONISATION_FRAGMENT, START_FRAGMENT, TooLarge, unpackLink } from "./link";
-import { focus, update } from "./screen";
-import { Story } from "./story";
+import {
+  buildLink,
+  CERTIFICATE_FRAGMENT,
+  HARMONISATION_FRAGMENT,
+  linkPrefixOf,
+  START_FRAGMENT,
+  TooLarge,
+  unpackLink,
+} from "./link";
+import { focus, type Screen, screen, update } from "./screen";
+import { nameOf, Story } from "./story";
 import { say } from "./words";
+
+/** The link is written this long after the last keystroke, because browsers limit how often the address may change. */
+const ADDRESS_PAUSE_MS = 600;
+
+/** The fragment that the page has followed or written. Any other is a navigation that `route` has yet to follow. */
+let currentHash = "";
+/** The story and text for which the address was last updated. */
+let addressed: { id: string; text: string } | null = null;
 
 /** A valid file name on every system. Ordinary names stay as they are, because the trace hash depends on them. */
 export function sanitiseName(name: string): string {
   return name.replace(/[^\p{L}\p{M}\p{N} ._()+,&'-]|^[. ]/gu, "_").slice(-80) || "_";
 }
 
-export async function route(): Promise<void> {
+export async function route({ isPageLoad = false } = {}): Promise<void> {
   if (findRequestedPage() !== "front") return show(null);
-  const [encoded = "", version, packed = ""] = location.hash.slice(1).split("/");
+  const { hash } = location;
+  const [encoded = "", version, packed = ""] = hash.slice(1).split("/");
+  // Back and Forward lead to a story as it is now. A reload shows the text in the address, which may not be stored.
+  const visited = isPageLoad && packed ? undefined : findVisitedStory();
+  if (visited) return visited === screen.story ? adoptAddress() : show(visited);
   try {
-    const name = encoded && sanitiseName(decodeURIComponent(encoded));
-    if (version === undefined) {
-      show(name && Story.exists(name) ? Story.named(name) : null);
-      if (name && !Story.exists(name)) update({ note: say("unknown-question") });
+    const id = decodeURIComponent(encoded);
+    const name = sanitiseName(nameOf(id));
+    if (version === undefined || (history.state && !packed)) {
+      const ownId = name + id.slice(nameOf(id).length);
+      show(id && Story.exists(ownId) ? Story.named(ownId) : null);
+      if (id && !screen.story) update({ note: say("unknown-question") });
     } else {
       const text = version === "1" ? await unpackLink(packed) : "";
       if (!text.trim()) throw new Error("no story");
-      history.replaceState(null, "", fragmentOf(name));
-      openStory(sanitiseName(name), text);
+      if (location.hash === hash) showText(name, text);
     }
   } catch (error) {
     show(null);
@@ -34,12 +56,45 @@ export async function route(): Promise<void> {
   }
 }
 
-/** Show this text under this name. The story that had the name is one Undo away. */
+/** Show a text under this name, in a new entry of the browser's history. No other story is replaced. */
 export function openStory(name: string, text: string): void {
-  if (location.hash !== fragmentOf(name)) history.pushState(null, "", fragmentOf(name));
-  const story = Story.named(name);
-  story.open(text.replaceAll("\r\n", "\n"));
-  show(story);
+  history.pushState(null, "");
+  showText(name, text);
+}
+
+const showText = (name: string, text: string) => show(Story.open(sanitiseName(name), text.replaceAll("\r\n", "\n")));
+
+/** The story that this entry of the browser's history showed, unless it was removed. */
+function findVisitedStory(): Story | undefined {
+  const entry = history.state as { token?: number; id?: string } | null;
+  const id = Story.listOpen().find(({ token }) => token === entry?.token)?.id ?? entry?.id;
+  return id && Story.exists(id) ? Story.named(id) : undefined;
+}
+
+/** Make the address the link of the story shown. Until that is packed it is incomplete, never an earlier text's. */
+export function updateAddress(): void {
+  const { story } = screen;
+  if (!story || location.hash !== currentHash) return;
+  const { id, token, name, text } = story;
+  if (addressed?.id === id && addressed.text === text) return;
+
+  const replaceAddress = (address: string) => {
+    history.replaceState({ id, token, tab: screen.tab }, "", address);
+    currentHash = location.hash;
+  };
+  if (addressed?.id !== id || !currentHash.endsWith("/")) replaceAddress(linkPrefixOf(name));
+  const request = (addressed = { id, text });
+  const writeLink = async () => {
+    const link = addressed === request && text.trim() && (await buildLink(name, text));
+    if (link && addressed === request && location.hash === currentHash) replaceAddress(link);
+  };
+  setTimeout(() => void writeLink(), story.isTyping ? ADDRESS_PAUSE_MS : 0);
+}
+
+function adoptAddress(change: Partial<Screen> = {}): void {
+  currentHash = location.hash;
+  addressed = null;
+  update(change);
 }
 
 function findRequestedPage() {
@@ -51,7 +106,7 @@ function findRequestedPage() {
 function show(story: Story | null): void {
   const page = findRequestedPage();
   const starter = page === "start" ? location.hash.slice(START_FRAGMENT.length + 1) : "";
-  update({ story, page, starter, tab: !story || story.data ? "story" : "yaml", note: "", dialog: null });
+  adoptAddress({ story, page, starter, tab: !story || story.data ? "story" : "yaml", note: "", dialog: null });
   scrollTo(0, 0);
   focus("h1");
   focus(".start [role=combobox]");

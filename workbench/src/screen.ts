@@ -11,8 +11,7 @@ export interface Dialog {
 
 const preferredLanguages = [loadStored("language"), ...navigator.languages.map((tag) => tag.split("-")[0])];
 
-const TABS = ["story", "page", "yaml"] as const;
-export type Tab = (typeof TABS)[number];
+export type Tab = "story" | "page" | "yaml";
 
 /** story.ts adds the open story. */
 export interface Screen {
@@ -46,8 +45,8 @@ export const focus = (selector: string) => document.querySelector<HTMLElement>(s
 
 /** Show the story, its report or its text. The browser's Back button leads to the one before. */
 export function showTab(tab: Tab): void {
-  if (tab !== screen.tab) history.pushState(tab, "");
+  if (tab !== screen.tab) history.pushState({ ...history.state, tab }, "");
   update({ tab });
 }
 
-addEventListener("popstate", ({ state }) => update({ tab: TABS.find((tab) => tab === state) ?? "story" }));
+addEventListener("popstate", () => update({ tab: (history.state as { tab?: Tab } | null)?.tab ?? "story" }));

@@ -13,8 +13,10 @@ function tryStorage<T>(use: (storage: Storage) => T): T | null {
 
 export const loadStored = (key: string) => tryStorage((storage) => storage.getItem(PREFIX + key));
 
-export function store(key: string, text: string | null): void {
+/** Store a text, or remove it for null. False if that failed. */
+export function store(key: string, text: string | null): boolean {
   tryStorage((storage) => (text === null ? storage.removeItem(PREFIX + key) : storage.setItem(PREFIX + key, text)));
+  return loadStored(key) === text;
 }
 
 /** List the stored keys that start with `beginning`, without it. */

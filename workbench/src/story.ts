@@ -10,7 +10,6 @@ import {
   type Hint,
   type PrebuiltRuns,
   loadPrebuiltRuns,
-  type Question,
   type Reply,
   findCase,
   findShipped,
@@ -54,7 +53,34 @@ const MAX_CACHED_RUNS = 40;
 
 const openStories = new Map<string, Story>();
 
+/**
+ * A story is stored under its id: its name, or `name~2`, `name~3` for further versions. All versions run under the
+ * same name, because the trace hash and a shipped story's files depend on it.
+ */
+export const nameOf = (id: string) => id.replace(/~\d+$/, "");
+
+const findShippedText = (name: string) => (findShipped(name) ?? findCase(name))?.text ?? "";
+
+/** The user's text under this id; null if the id is free. */
+function findOwnText(id: string): string | null {
+  const story = openStories.get(id);
+  return story && !story.isStored ? story.text : loadStored(`story:${id}`);
+}
+
+function findFreeId(name: string): string {
+  let id = name;
+  for (let number = 2; findOwnText(id) !== null; number++) id = `${name}~${number}`;
+  return id;
+}
+
 export class Story {
+  readonly name: string;
+  /** Identifies the story in the browser's history, because a conflict changes its id. */
+  readonly token = Math.random();
+  /** False if the storage is full or forbidden. */
+  isStored = true;
+  /** The key of the sentence that says why the story has just got a free id. */
+  notice: "other-version" | "other-tab" | null = null;
   text = "";
   /** The text as values; null if it cannot be shown as sentences. */
   data: Mapping | null = null;
@@ -77,6 +103,8 @@ export class Story {
   /** True once the user has requested a run. Advice is slow, so an edited needs file is only validated until then. */
   isRunRequested = false;
 
+  /** What this tab last read or wrote under the id. Any other text there comes from another tab. */
+  private storedText: string | null = null;
   private typedAt = -Infinity;
   private beganAt = 0;
   private timer = 0;
@@ -85,10 +113,9 @@ export class Story {
   private prebuilt: PrebuiltRuns | undefined;
   private readonly loading: Promise<void> | undefined;
 
-  private constructor(
-    readonly name: string,
-    question: Question | undefined,
-  ) {
+  private constructor(public id: string) {
+    this.name = nameOf(id);
+    const question = findShipped(this.name);
     if (question) {
       this.files = new Map(Object.entries(question.files).map(([file, base64]) => [file, fromBase64(base64)]));
       this.text = question.text;
@@ -105,24 +132,46 @@ export class Story {
     }
   }
 
-  /** The story of this name as it was left: shipped, kept in this browser, or empty. */
-  static named(name: string): Story {
-    let story = openStories.get(name);
-    if (!story) {
-      openStories.set(name, (story = new Story(name, findShipped(name))));
-      story.edit(loadStored(`story:${name}`) ?? story.shippedText);
+  /** The story of this id as any tab last left it: shipped, kept in this browser, or empty. */
+  static named(id: string): Story {
+    const story = openStories.get(id) ?? new Story(id);
+    openStories.set(id, story);
+    story.notice = null;
+    if (story.isStored) {
+      story.storedText = loadStored(`story:${id}`);
+      story.edit(story.storedText ?? story.shippedText);
     }
     return story;
   }
 
-  /** The names of the stories that differ from what is shipped. */
-  static changed = () => listStoredKeys("story:");
+  /** The version of this name that has the text of a file or link. A new text gets a free id. */
+  static open(name: string, text: string): Story {
+    const knownId = Story.changed().find((id) => nameOf(id) === name && findOwnText(id) === text);
+    if (knownId) return Story.named(knownId);
+
+    const id = findFreeId(name);
+    // A discarded story must not hand down its runs, files and Undo.
+    if (text !== findShippedText(name)) openStories.delete(id);
+    const story = Story.named(id);
+    story.edit(text);
+    if (id !== name) story.notice = "other-version";
+    return story;
+  }
+
+  static listOpen = () => [...openStories.values()];
+
+  /** The ids of the stories that differ from what is shipped. */
+  static changed = () =>
+    [...new Set([...listStoredKeys("story:"), ...openStories.keys()])].filter((id) => findOwnText(id) !== null);
 
   /** The title of a story that is kept in this browser, without opening it. */
-  static findStoredTitle = (name: string) => asText(parseValues(loadStored(`story:${name}`) ?? "")?.title) || name;
+  static findStoredTitle = (id: string) => asText(parseValues(findOwnText(id) ?? "")?.title) || id;
 
-  static exists = (name: string) =>
-    Boolean(findShipped(name) || findCase(name) || openStories.get(name)?.text || loadStored(`story:${name}`));
+  static exists = (id: string) => Boolean(findOwnText(id) || findShippedText(nameOf(id)));
+
+  get isTyping(): boolean {
+    return performance.now() - this.typedAt < BURST_MS;
+  }
 
   get isAnswered(): boolean {
     return this.matchesText(this.latest);
@@ -134,7 +183,7 @@ export class Story {
 
   /** The text of the shipped question or worked case of this name; empty for the user's own story. */
   get shippedText(): string {
-    return this.original?.text ?? findCase(this.name)?.text ?? "";
+    return findShippedText(this.name);
   }
 
   get isChanged(): boolean {
@@ -161,18 +210,13 @@ export class Story {
     this.edit(withSwitchToggled(this.text, name));
   }
 
-  /** Load a text from a file or link. Unless it has a shipped story's name, edits are counted from here. */
-  open(text: string): void {
-    if (text !== this.text && !this.original) this.resetRuns();
-    this.edit(text);
-  }
-
   edit(text: string, { isTyping = false } = {}): void {
     if (text === this.text) return;
     if (new Blob([text]).size > MAX_TEXT_BYTES) {
       return update({ note: say("large-text", { most: formatSize(MAX_TEXT_BYTES) }) });
     }
-    const continues = isTyping && performance.now() - this.typedAt < BURST_MS;
+    const continues = isTyping && this.isTyping;
+    if (!isTyping) this.notice = null;
     this.typedAt = isTyping ? performance.now() : -Infinity;
     if (!continues && this.text) this.undoStack.push(this.text);
     this.redoStack.length = 0;
@@ -344,11 +388,25 @@ export class Story {
     this.problems = [];
     this.failure = this.hintFailure = null;
     this.isRunRequested = false;
-    store(`story:${this.name}`, this.isChanged ? text : null);
+    this.storeText();
     this.latest = this.findCachedRun() ?? this.latest;
     clearTimeout(this.timer);
     if (text) this.timer = window.setTimeout(() => void this.runText(), delayMs);
     update({ note: "" });
+  }
+
+  /** Store the text. If another tab has stored a different one meanwhile, leave that, and move to a free id. */
+  private storeText(): void {
+    const text = this.isChanged ? this.text : null;
+    const found = loadStored(`story:${this.id}`);
+    if (![null, this.storedText, text].includes(found)) {
+      openStories.delete(this.id);
+      this.id = findFreeId(this.name);
+      openStories.set(this.id, this);
+      this.notice = "other-tab";
+    }
+    this.isStored = store(`story:${this.id}`, text);
+    this.storedText = loadStored(`story:${this.id}`);
   }
 }
 

@@ -182,7 +182,7 @@ def test_opened_as_a_file_the_page_stays_and_the_report_opens_beside_it(browser)
             user.press("Save report")
 
         opened.value.wait_for_url("**/pages/cable-cut.en.html*")
-        assert page.url == address
+        assert page.url.startswith(address)
         assert str(SITE / "pages" / "cable-cut.en.html") in user.see("p.note:not(:empty)")
 
 

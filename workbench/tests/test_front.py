@@ -12,9 +12,7 @@ from tests.support.workbench.users import BUILT_QUESTIONS, PHONE, SITE, Keyboard
 
 LISTED = "() => [...document.querySelectorAll('.all a')].map((one) => one.hash.slice(1))"
 OFFERED = "() => [...document.querySelectorAll('[role=option]')].map((one) => one.innerText.split(/\\s*\\n\\s*/))"
-KEPT = (
-    "() => localStorage[Object.keys(localStorage).find((key) => key.endsWith(`:${decodeURI(location.hash.slice(1))}`))]"
-)
+KEPT = "() => localStorage[Object.keys(localStorage).find((key) => key.endsWith(`:${history.state.id}`))]"
 
 
 def found(user, sought):
@@ -263,7 +261,7 @@ def test_a_second_story_does_not_replace_the_first(page, user):
         begin(user, "decision")
         page.keyboard.type("Kenya\n")
         user.answer()
-        names.append(page.url.partition("#")[2])
+        names.append(page.url.partition("#")[2].partition("/")[0])
         user.go("")
         user.see(".front")
 
@@ -295,4 +293,4 @@ def test_the_examples_of_certificates_are_checked_and_lead_to_a_story(page, user
     assert accessibility_findings(page) == []
 
     page.locator(".further a").click()
-    assert page.url.endswith("#goods-at-customs")
+    assert "#goods-at-customs" in page.url

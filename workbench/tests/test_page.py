@@ -334,16 +334,6 @@ def test_a_link_of_a_release_opens_and_has_its_native_answer(user):
     assert user.run("() => document.querySelector('.because code').textContent") == native.trace_hash
 
 
-def test_a_link_does_not_lose_the_story_that_had_its_name(user):
-    user.press(CABLE_CUT)
-    rewrite(user, lambda text: f"{text}# mine\n")
-    user.go(link(SMALL, "cable-cut"))
-    user.wait("() => document.title.startsWith('Small')")
-    user.press("Undo")
-
-    assert text_of(user).endswith("# mine\n")
-
-
 @pytest.mark.broad
 def test_a_long_run_can_be_stopped_or_stops_by_itself_and_the_story_outlives_the_page(browser, address):
     with browser.new_context() as context:

@@ -1,0 +1,355 @@
+"""No edit is lost to a link, a file or a second tab, and the address passes on the scenario that is shown."""
+
+import base64
+import json
+import random
+import zlib
+from contextlib import ExitStack
+
+import pytest
+
+import ipchain
+from ipchain.scenario.files import find_scenario
+from tests.support.paths import ROOT
+from tests.support.workbench.tasks import link
+from tests.support.workbench.users import Mouse
+
+SHIPPED = find_scenario("cable-cut").raw.decode()
+SMALL = "ipchain: 1\ntitle: Small\noffices: [EM, FR, DE]\nduration: 20 s\n"
+MINE, THEIRS = "# mine\n", "# theirs\n"
+
+WITHOUT_PYTHON = "delete window.WebAssembly;"
+FULL_STORAGE = "Storage.prototype.setItem = () => { throw new DOMException('', 'QuotaExceededError'); };"
+BLOCKED_STORAGE = "Object.defineProperty(window, 'localStorage', { get() { throw new DOMException(''); } });"
+ONE_TEXT_PER_NAME = """{
+  const { setItem } = Storage.prototype;
+  Storage.prototype.setItem = function (key, text) { setItem.call(this, key.replace(/~\\d+$/, ""), text); };
+}"""
+"""A planted bug: each version of a scenario replaces the one that had its name."""
+
+PRESS = """(key) => {
+  const controls = [...document.querySelectorAll(".bar button, dialog b")];
+  controls.find((control) => control.textContent === SITE.words.en.page[key])?.click();
+}"""
+
+
+class Tab(Mouse):
+    """A tab whose user works on the YAML."""
+
+    def __init__(self, context, address):
+        super().__init__(context.new_page())
+        self.page.goto(address)
+        self.see("main")
+
+    def open(self, fragment):
+        self.go("")
+        self.see(".front")
+        self.go(fragment)
+        self.see(".question")
+
+    def reload(self):
+        self.page.reload()
+        self.see(".question")
+
+    def text(self):
+        self.see(".question")
+        self.run(PRESS, "tab-yaml")
+        return self.run("() => document.querySelector('textarea').value")
+
+    def append(self, line):
+        text = self.text() + line
+        self.page.locator("textarea").fill(text)
+        return text
+
+    def discard(self):
+        for key in ("save", "discard", "forget"):
+            self.run(PRESS, key)
+
+    def copy_address(self):
+        return self.wait("() => !location.hash.endsWith('/') && location.href")
+
+    def list_versions(self, name):
+        """The texts that the front page leads to: the user's own scenarios, and the shipped one of this name."""
+        self.go("")
+        self.see(".front")
+        css = f".yours a, .all a[href='#{name}']"
+        texts = []
+        for fragment in self.run("(css) => [...document.querySelectorAll(css)].map((a) => a.hash)", css):
+            self.open(fragment)
+            texts.append(self.text())
+        return sorted(texts)
+
+    def says(self, key, story_id=""):
+        sentence = self.run("(key) => SITE.words.en.page[key]", key)
+        return self.read("p.note") == sentence.format(id=story_id)
+
+
+@pytest.fixture
+def new_browser(browser, address):
+    """Start a browser with empty storage. The result opens a tab in it."""
+    errors = []
+    with ExitStack() as stack:
+
+        def start(script=WITHOUT_PYTHON):
+            context = stack.enter_context(browser.new_context())
+            context.add_init_script(script)
+            context.on("weberror", lambda event: errors.append(event.error))
+            return lambda fragment="": Tab(context, f"{address}#{fragment.split('#')[-1]}")
+
+        yield start
+    assert errors == []
+
+
+@pytest.fixture
+def new_tab(new_browser):
+    return new_browser()
+
+
+def start_nova_in_japan(tab):
+    tab.go("/start/owner")
+    tab.find("an office", "body").click()
+    tab.page.keyboard.type("Japan\n")
+    return tab.text()
+
+
+def unpack(address):
+    return zlib.decompress(base64.urlsafe_b64decode(address.rpartition("/")[2] + "=="), wbits=-15).decode()
+
+
+# ---- links and files ----------------------------------------------------------------------------
+
+
+def test_a_colleague_who_started_the_same_scenario_does_not_replace_mine(new_tab, new_browser):
+    me, colleague = new_tab(), new_browser()()
+    start_nova_in_japan(me)
+    start_nova_in_japan(colleague)
+    mine, theirs = me.append(MINE), colleague.append(THEIRS)
+
+    second = new_tab(colleague.copy_address())
+    assert second.text() == theirs
+    assert second.says("other-version", "nova-jp~2")
+    me.reload()
+    second.reload()
+    assert (me.text(), second.text()) == (mine, theirs)
+    assert new_tab(colleague.copy_address()).list_versions("nova-jp") == [mine, theirs], "and no further copy"
+
+
+def test_a_link_or_file_leaves_the_edits_of_a_shipped_scenario(new_tab, tmp_path):
+    file = tmp_path / "cable-cut.ipchain.yaml"
+    file.write_text(SMALL, newline="\r\n")
+    tab = new_tab("cable-cut")
+    tab.append(MINE)
+    tab.open(link(SHIPPED + THEIRS, "cable-cut"))
+    for _ in range(2):
+        tab.go("")
+        tab.give("Open a file", file)
+        assert tab.text() == SMALL
+    tab.reload()
+
+    assert tab.list_versions("cable-cut") == sorted([SHIPPED + MINE, SHIPPED + THEIRS, SMALL])
+
+
+def test_a_second_version_has_the_files_and_the_trace_hash_of_its_name(new_browser):
+    text = find_scenario("two-registers").raw.decode()
+    tab = new_browser(script="")("two-registers")
+    tab.append(MINE)
+    tab.open(link(text + THEIRS, "two-registers"))
+    tab.answer()
+
+    assert tab.says("other-version", "two-registers~2")
+    shown = tab.run("() => document.querySelector('.because code').textContent")
+    assert shown == ipchain.run("two-registers").trace_hash
+
+
+def test_the_links_and_stored_scenarios_of_releases_open(new_tab):
+    tab = new_tab()
+    tab.run("(text) => localStorage.setItem('ipchain:/workbench/:story:a design', text)", SMALL)
+    texts = {SMALL}
+    for path in sorted((ROOT / "tests" / "released").glob("*/link.json")):
+        released = json.loads(path.read_bytes())
+        tab.open(released["link"].partition("#")[2])
+        assert tab.text() == released["text"]
+        texts.add(released["text"])
+
+    assert len(texts) > 1
+    assert tab.list_versions("a design") == sorted(texts)
+    assert new_tab("a%20design").text() == SMALL
+
+
+# ---- the address --------------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize(
+    ("fragment", "edit"),
+    [("part-of-a-mark", ""), ("part-of-a-mark", THEIRS), (link(SMALL, "part-of-a-mark"), "")],
+    ids=["shipped", "edited", "link"],
+)
+def test_the_address_gives_the_text_shown_even_to_a_receiver_with_own_edits(new_tab, new_browser, fragment, edit):
+    mine = new_tab("part-of-a-mark").append(MINE)
+    sender = new_browser()(fragment)
+    shown = sender.append(edit)
+
+    assert new_tab(sender.copy_address()).text() == shown
+    assert new_tab("part-of-a-mark").text() == mine
+
+
+def test_in_the_moment_of_an_edit_the_address_is_no_link_to_the_earlier_text(new_tab, new_browser):
+    tab = new_tab("cable-cut")
+    tab.text()
+    tab.copy_address()
+    address = tab.run("""() => {
+      const field = document.querySelector("textarea");
+      field.value += "# mine\\n";
+      field.dispatchEvent(new Event("input"));
+      return location.href;
+    }""")
+    tab.reload()
+
+    assert tab.text() == SHIPPED + MINE
+    assert new_browser()(address).says("bad-link")
+
+
+def test_back_and_forward_lead_to_the_latest_text_and_make_no_copy(new_tab):
+    tab = new_tab(link(SMALL))
+    tab.copy_address()
+    mine = tab.append(MINE)
+    tab.reload()
+    tab.page.go_back()
+    tab.wait("() => document.querySelector('.question.on-story')")
+    assert unpack(tab.copy_address()) == mine
+
+    tab.page.go_forward()
+    assert tab.text() == mine
+    assert tab.list_versions("theirs") == [mine]
+
+
+def test_back_does_not_restore_a_removed_scenario(new_tab):
+    tab = new_tab(link(SMALL))
+    tab.copy_address()
+    tab.discard()
+    tab.see(".front")
+    tab.page.go_back()
+    tab.see("p.note:not(:empty)")
+
+    assert tab.says("unknown-question")
+    assert tab.list_versions("theirs") == []
+
+
+# ---- two tabs -----------------------------------------------------------------------------------
+
+
+def test_two_tabs_keep_both_edits_and_say_so_while_the_user_types_on(new_tab):
+    first, second = new_tab("cable-cut"), new_tab("cable-cut")
+    second.copy_address()
+    first.append(MINE)
+    second.text()
+    second.page.locator("textarea").press("Control+End")
+    second.page.keyboard.type(THEIRS)
+
+    assert second.says("other-tab", "cable-cut~2")
+    second.page.go_back()
+    assert second.text() == SHIPPED + THEIRS
+    assert new_tab().list_versions("cable-cut") == [SHIPPED + MINE, SHIPPED + THEIRS]
+
+
+@pytest.mark.parametrize("take_back", [Tab.discard, lambda tab: tab.press("Undo")], ids=["discard", "undo"])
+def test_taking_back_an_edit_leaves_the_later_one_of_another_tab(new_tab, take_back):
+    first = new_tab("cable-cut")
+    first.append(MINE)
+    theirs = new_tab("cable-cut").append(THEIRS)
+    take_back(first)
+
+    assert first.text() == SHIPPED
+    assert first.list_versions("cable-cut") == [theirs]
+
+
+def test_a_new_scenario_does_not_take_a_name_that_another_tab_has_used(new_tab):
+    first, second = new_tab(), new_tab()
+    start_nova_in_japan(first)
+    mine = first.append(MINE)
+    fresh = start_nova_in_japan(second)
+
+    assert second.list_versions("nova-jp") == [fresh, mine]
+
+
+@pytest.mark.parametrize("script", [FULL_STORAGE, BLOCKED_STORAGE], ids=["full", "blocked"])
+def test_without_storage_the_page_warns_and_keeps_the_texts_while_it_is_open(new_browser, script):
+    tab = new_browser(WITHOUT_PYTHON + script)("cable-cut")
+    assert not tab.read("p.note")
+    tab.append(MINE)
+    assert tab.says("not-stored")
+    tab.open(link(SMALL, "cable-cut"))
+    assert tab.list_versions("cable-cut") == sorted([SHIPPED + MINE, SMALL])
+
+    prompts = []
+    tab.page.on("dialog", lambda dialog: (prompts.append(dialog.type), dialog.accept()))
+    shown = unpack(tab.copy_address())
+    tab.reload()
+    assert prompts == ["beforeunload"]
+    assert tab.text() == shown
+
+
+# ---- random use ---------------------------------------------------------------------------------
+
+ACTIONS = {"edit": 8, "link": 3, "address": 1, "name": 2, "tab": 2, "reload": 2, "back": 1, "undo": 1, "discard": 1}
+STORED_TEXTS = "() => Object.values(localStorage)"
+
+
+def find_lost_texts(new_tab, seed, steps=30):
+    """Use up to three tabs at random. Return the texts that were neither edited nor discarded, and do not open."""
+    rng = random.Random(seed)
+    name, start = rng.choice([("cable-cut", SHIPPED), ("own", SMALL)])
+    tabs = [new_tab(link(start, name))]
+    typed = set()
+    for step in range(steps):
+        tab = rng.choice(tabs)
+        before = tab.text()
+        (action,) = rng.choices(list(ACTIONS), list(ACTIONS.values()))
+        if action == "edit":
+            typed = typed - {before} | {tab.append(f"# {step}\n")}
+        elif action == "link":
+            text = start + rng.choice(["", THEIRS, f"# link {step}\n"])
+            tab.open(link(text, name))
+            assert tab.text() == text
+        elif action == "address":
+            sender = rng.choice(tabs)
+            text = sender.text()
+            tab.open(sender.copy_address().partition("#")[2])
+            assert tab.text() == text
+        elif action == "name" and name == "cable-cut":
+            tab.open(name)
+        elif action == "tab":
+            tab = new_tab(link(before, name))
+            tabs.append(tab)
+            if len(tabs) > 3:
+                tabs.pop(0).page.close()
+        elif action == "reload":
+            tab.reload()
+        elif action == "back":
+            tab.page.go_back()
+        elif action == "undo":
+            tab.run("() => dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true }))")
+            if (after := tab.text()) != before:
+                typed = typed - {before} | {after}
+        elif action == "discard":
+            tab.discard()
+            typed.discard(before)
+            tab.open(link(start, name))
+        typed.discard(SHIPPED)
+
+        # Check at once, because a later step could store a lost text again.
+        stored = sorted(tab.run(STORED_TEXTS))
+        if lost := typed - set(stored):
+            return lost
+        for other in tabs:  # they see a write after a delay
+            other.wait("(texts) => String(Object.values(localStorage).sort()) === String(texts)", stored)
+    return typed - set(new_tab().list_versions(name))
+
+
+@pytest.mark.parametrize("seed", range(2))
+def test_random_edits_reloads_links_and_tabs_lose_no_text(new_tab, seed):
+    assert find_lost_texts(new_tab, seed) == set()
+
+
+def test_random_use_finds_the_loss_if_a_name_holds_only_one_text(new_browser):
+    assert find_lost_texts(new_browser(WITHOUT_PYTHON + ONE_TEXT_PER_NAME), seed=0)
