@@ -39,9 +39,10 @@ export async function route({ isPageLoad = false } = {}): Promise<void> {
   try {
     const id = decodeURIComponent(encoded);
     const name = sanitiseName(nameOf(id));
-    if (version === undefined || (history.state && !packed)) {
+    const wasRemoved = version !== undefined && history.state !== null && !packed;
+    if (version === undefined || wasRemoved) {
       const ownId = name + id.slice(nameOf(id).length);
-      show(id && Story.exists(ownId) ? Story.named(ownId) : null);
+      show(id && !wasRemoved && Story.exists(ownId) ? Story.named(ownId) : null);
       if (id && !screen.story) update({ note: say("unknown-question") });
     } else {
       const text = version === "1" ? await unpackLink(packed) : "";
@@ -104,7 +105,7 @@ function findRequestedPage() {
 }
 
 function show(story: Story | null): void {
-  const page = findRequestedPage();
+  const page = story ? "front" : findRequestedPage();
   const starter = page === "start" ? location.hash.slice(START_FRAGMENT.length + 1) : "";
   adoptAddress({ story, page, starter, tab: !story || story.data ? "story" : "yaml", note: "", dialog: null });
   scrollTo(0, 0);

@@ -60,6 +60,7 @@ DISCARD = """() => {
   press(".bar button", page.save);
   press("dialog b", page.discard, page.forget);
   press("dialog footer button", page.close);
+  for (const key of Object.keys(localStorage)) if (key.includes(":story:")) localStorage.removeItem(key);
 }"""
 
 
