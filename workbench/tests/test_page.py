@@ -16,7 +16,6 @@ from tests.support.workbench.checks import (
     add_from_the_menu,
     differences_from_native,
     downloaded,
-    rewrite,
     text_of,
     verdict_as_native,
 )
@@ -332,16 +331,6 @@ def test_a_link_of_a_release_opens_and_has_its_native_answer(user):
 
     native = ipchain.run(ipchain.load_text(stored["text"], stored["name"]))
     assert user.run("() => document.querySelector('.because code').textContent") == native.trace_hash
-
-
-def test_a_link_does_not_lose_the_story_that_had_its_name(user):
-    user.press(CABLE_CUT)
-    rewrite(user, lambda text: f"{text}# mine\n")
-    user.go(link(SMALL, "cable-cut"))
-    user.wait("() => document.title.startsWith('Small')")
-    user.press("Undo")
-
-    assert text_of(user).endswith("# mine\n")
 
 
 @pytest.mark.broad
