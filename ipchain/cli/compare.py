@@ -19,6 +19,7 @@ from ipchain.foundation.vocabulary import to_metric_name
 from ipchain.problems import InvalidValue
 from ipchain.report.answers.what_changed import WhatChanged, what_changed
 from ipchain.report.comparison.build_summary import summarize_comparison
+from ipchain.report.comparison.contrasts import are_pairs_too_few
 from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.folder import read_comparison, write_analysis
 from ipchain.report.comparison.interval_methods import describe_student_t, find_interval_methods
@@ -89,7 +90,12 @@ def compare_stored(
     if not output.quiet:
         printed_table = with_printed_names(table, summaries)
         terminal.print_blocks(format_cell_verdict_lines(printed_table))
-        terminal.print_blocks(format_metric_tables(printed_table.metrics, printed_table.baseline, table.confidence))
+        lacks_seeds = are_pairs_too_few(table.metrics, table.confidence)
+        terminal.print_blocks(
+            format_metric_tables(
+                printed_table.metrics, printed_table.baseline, table.confidence, lacks_seeds=lacks_seeds
+            )
+        )
         if assumption := describe_student_t(find_interval_methods(table.metrics), table.confidence, Localizer(ENGLISH)):
             terminal.print_blocks([HangingLine("  ", StyledText(assumption, "faint"))])
     if output.json:

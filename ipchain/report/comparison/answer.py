@@ -30,6 +30,7 @@ from ipchain.report.comparison.contrasts import (
     find_seed_shortfall,
     judge_differences,
 )
+from ipchain.report.comparison.leading import get_leading_estimate, mark_cell_value
 from ipchain.report.comparison.limits import LimitWriter
 from ipchain.report.comparison.offered_load import THROUGHPUT_METRICS, have_different_loads
 from ipchain.report.comparison.outcome_shares import append_outcome_shares, to_metric_spec
@@ -48,6 +49,7 @@ from ipchain.report.comparison.wording import (
     MIN_FACTOR,
     MIN_RELIABLE_SEEDS,
     describe_run_share,
+    fits_headline,
     format_amount_range,
     format_factor,
     format_per_cent,
@@ -129,10 +131,27 @@ def build_comparison_answer(summary: ComparisonSummary) -> ComparisonAnswer:
     )
 
 
-def write_statements(summary: ComparisonSummary, words: Localizer) -> tuple[str, ...]:
+class Statements(NamedTuple):
+    """The opening sentences of an answer: its findings, and the notes on what caused or limited them."""
+
+    findings: Sequence[str]
+    notes: Sequence[str]
+
+
+def write_statements(summary: ComparisonSummary, words: Localizer) -> Statements:
     """Write the opening sentences of the answer, without the scenario's questions and the replies to them."""
     writer = _AnswerWriter(summary, tuple(_find_violations(summary)), find_contrasts(summary), words)
-    return writer.write_headlines(with_questions=False)
+    return writer.write_statements(with_questions=False)
+
+
+def describe_main_range(summary: ComparisonSummary, words: Localizer) -> str:
+    """Give the range over all cells of the metric that differs most notably. Empty if none differs."""
+    return _AnswerWriter(summary, (), find_contrasts(summary), words).describe_main_range()
+
+
+def find_worst_guarantee(summary: ComparisonSummary) -> str | None:
+    """Find the violated guarantee with which the answer opens. None if no run violated any."""
+    return next((violation.guarantee for violation in _find_violations(summary)), None)
 
 
 def describe_measuring_conditions(
@@ -351,12 +370,18 @@ class _AnswerWriter:
             cell for violation in violations for cell, count in violation.violating_runs.items() if count
         }
 
-    def write_headlines(self, *, with_questions: bool = True) -> tuple[str, ...]:
+    def write_headlines(self) -> tuple[str, ...]:
         """Write the sentences that open the report. They end with what limited the results."""
+        findings, notes = self.write_statements(with_questions=True)
+        return (*findings, *notes)
+
+    def write_statements(self, *, with_questions: bool) -> Statements:
+        """Write the same sentences, with the findings apart from the notes."""
         if not self._summary.runs:
-            return (self._say("compared.no-runs"),)
+            return Statements((self._say("compared.no-runs"),), ())
         load_note = self._describe_different_loads() if self._reports_throughput() else ()
-        return (*self._write_findings(with_questions=with_questions), *load_note, *self._describe_limits())
+        notes = (*self._explain_register_failures(), *load_note, *self._describe_limits())
+        return Statements(self._write_findings(with_questions=with_questions), notes)
 
     def write_conditions(self, printed_metrics: Sequence[Compared]) -> tuple[str, ...]:
         """Write those headlines and caveats that concern the conditions of the runs."""
@@ -578,23 +603,11 @@ class _AnswerWriter:
     def _describe_violations(self) -> Iterator[str]:
         """Describe only the worst violation of each cell, because a split ledger violates many other guarantees too."""
         reported_cells: set[str] = set()
-        guarantees_in_questions = {
-            question.slots["guarantee"] for question in self._summary.questions if question.kind == "always"
-        }
         for violation in self._violations:
             cells = [cell for cell, count in violation.violating_runs.items() if count and cell not in reported_cells]
             if not cells:
                 continue
-
-            # If a question asks about this guarantee, its answer covers the cells in which the guarantee held.
-            unaffected_runs = {}
-            if violation.guarantee not in guarantees_in_questions:
-                unaffected_runs = {
-                    cell: count for cell, count in violation.tested_runs.items() if cell not in self._broken_cells
-                }
-            yield self._locate_problem(
-                self._describe_violation(violation, cells), cells, unaffected_runs, skips_broken=True
-            )
+            yield self._locate_problem(self._describe_violation(violation, cells), cells)
             reported_cells.update(cells)
 
     def _describe_violation(self, violation: _Violations, cells: Sequence[str]) -> str:
@@ -604,10 +617,7 @@ class _AnswerWriter:
         tested_count = sum(violation.tested_runs[cell] for cell in cells)
         runs = self._describe_runs(violating_count, tested_count, cells)
 
-        is_caused_by_hash_time_lock = guarantee == "one-title" and all(
-            self._cells[cell].doubled_title_runs == violation.violating_runs[cell] for cell in cells
-        )
-        if is_caused_by_hash_time_lock:
+        if self._is_caused_by_hash_time_lock(violation):
             return self._say("compared.lock-hole", runs=runs)
         if guarantee in _VIOLATION_KEYS:
             return self._say(_VIOLATION_KEYS[guarantee], runs=runs)
@@ -616,28 +626,33 @@ class _AnswerWriter:
         meaning = translate(GUARANTEE_DESCRIPTIONS[guarantee], self._words.language)
         return self._say("compared.broke", guarantee=meaning, runs=runs)
 
+    def _is_caused_by_hash_time_lock(self, violation: _Violations) -> bool:
+        return violation.guarantee == "one-title" and all(
+            self._cells[cell].doubled_title_runs == count for cell, count in violation.violating_runs.items() if count
+        )
+
     def _describe_overload(self) -> Iterator[str]:
-        overload_by_cell = {name: cell.overload for name, cell in self._cells.items() if cell.overload}
-        if not overload_by_cell:
-            return
+        overloaded_runs = {name: cell.overload.runs for name, cell in self._cells.items() if cell.overload}
+        if overloaded_runs:
+            run_count = sum(self._cells[name].runs for name in overloaded_runs)
+            runs = self._describe_runs(sum(overloaded_runs.values()), run_count, overloaded_runs)
+            yield self._locate_problem(self._say("compared.overloaded", runs=runs), overloaded_runs)
+
+    def _explain_register_failures(self) -> Iterator[str]:
+        """Yield the details for which a headline has no room."""
+        if any(map(self._is_caused_by_hash_time_lock, self._violations)):
+            yield self._say("compared.lock-hole-cause")
 
         def format_range(values: Iterable[float], format_value: Callable[[float], str] = format_measured_rate) -> str:
             return self._format_range([format_value(value) for value in sorted(values)])
 
-        overloads = overload_by_cell.values()
-        overloaded_count = sum(overload.runs for overload in overloads)
-        run_count = sum(self._cells[name].runs for name in overload_by_cell)
-        problem = self._say(
-            "compared.overloaded",
-            runs=self._describe_runs(overloaded_count, run_count, overload_by_cell),
-            offered=format_range(overload.offered for overload in overloads),
-            finished=format_range(overload.finished for overload in overloads),
-            queued=format_range((overload.queued for overload in overloads), "{:,.0f}".format),
-        )
-
-        affected_cells = {*overload_by_cell, *self._broken_cells}
-        unaffected_runs = {name: cell.runs for name, cell in self._cells.items() if name not in affected_cells}
-        yield self._locate_problem(problem, overload_by_cell, unaffected_runs, skips_broken=True)
+        if overloads := [cell.overload for cell in self._summary.cells if cell.overload]:
+            yield self._say(
+                "compared.overload-size",
+                offered=format_range(overload.offered for overload in overloads),
+                finished=format_range(overload.finished for overload in overloads),
+                queued=format_range((overload.queued for overload in overloads), "{:,.0f}".format),
+            )
 
     def _describe_failed_checks(self) -> Iterator[str]:
         """Describe the required checks that failed, except those that are reported as violated guarantees."""
@@ -654,8 +669,7 @@ class _AnswerWriter:
             failed_cells = [result.cell for result in failures]
             runs = self._describe_runs(failed_count, tested_count, failed_cells)
             problem = self._say("compared.failed", check=check.printed_name, runs=runs)
-            unaffected_runs = {result.cell: result.passed for result in check.cells if not result.failed}
-            yield self._locate_problem(problem, failed_cells, unaffected_runs)
+            yield self._locate_problem(problem, failed_cells)
 
     def _describe_runs(self, count: int, total: int, cells: Collection[str]) -> str:
         """Say that a problem occurred in `count` of `total` runs.
@@ -666,25 +680,12 @@ class _AnswerWriter:
             return ""
         return self._say("compared.in-runs", runs=describe_run_share(count, total, self._words))
 
-    def _locate_problem(
-        self, problem: str, cells: Collection[str], unaffected_runs: Mapping[str, int], *, skips_broken: bool = False
-    ) -> str:
-        """Say in which cells a problem occurred, and in how many runs of other cells it did not.
-
-        `unaffected_runs` maps each other cell to its runs without the problem. `skips_broken` says that the caller left
-        out the cells that violate any guarantee.
-        """
-        where = self._describe_cells(cells)
-        unaffected_cells = [cell for cell, runs in unaffected_runs.items() if runs]
-        if not unaffected_cells:
-            return self._say("compared.here", where=where, what=problem)
-        elsewhere = self._variants.describe_further_cells(unaffected_cells, cells)
-        runs = sum(unaffected_runs.values())
-        # A count of the cells "without a fork" would be wrong if it left out those that stalled.
-        omits_broken_cells = skips_broken and not self._broken_cells <= set(cells)
-        is_partial_count = omits_broken_cells and not self._variants.have_short_name(unaffected_cells)
-        key = "compared.here-sound-there" if is_partial_count else "compared.here-not-there"
-        return self._say(key, where=where, what=problem, there=elsewhere, runs=runs)
+    def _locate_problem(self, problem: str, cells: Collection[str]) -> str:
+        """Say in which cells a problem occurred, or in how many if they are hard to name. The table shows each."""
+        sentence = self._say("compared.here", where=self._variants.describe_cells_briefly(cells), what=problem)
+        if fits_headline(sentence):
+            return sentence
+        return self._say("compared.here", where=self._variants.count_cells(cells), what=problem)
 
     def _describe_missing_results(self) -> Iterator[str]:
         """Describe the runs that never started, and the required checks that were not tested."""
@@ -726,6 +727,21 @@ class _AnswerWriter:
                 key = "compared.partly-tentative" if is_partly_significant else "compared.tentative"
                 differences = self._say(key, what=differences)
             yield self._say("compared.contrast", pair=self._name_pair(contrast), differences=differences)
+
+    def describe_main_range(self) -> str:
+        """Give the lowest and the highest value of the main difference's metric. Empty if there is none."""
+        _, shifts = _select_main_difference(self._summary, self._contrasts)
+        if not shifts:
+            return ""
+        metric = shifts[0].metric
+        amounts = {}
+        for estimate in metric.cells:
+            value = get_leading_estimate(metric, estimate).value
+            if value is not None:
+                amounts[value] = mark_cell_value(estimate, self._describe_values(metric, [value], [estimate.cell]))
+        low, high = amounts[min(amounts)], amounts[max(amounts)]
+        clause = self._say("compared.spread", figure=name_compared_metric(metric, self._words), low=low, high=high)
+        return self._say("compared.sentence", what=clause)
 
     def _describe_contrast(self, contrast: VariantContrast) -> str:
         """Describe every metric that differs between two variants, and name those that are equal."""

@@ -221,6 +221,13 @@ def find_seed_shortfall(summary: ComparisonSummary) -> SeedShortfall | None:
     return SeedShortfall(seeds, min_p, count_pairs_needed(max(family_sizes), significance_level))
 
 
+def are_pairs_too_few(metrics: Sequence[MetricSummary], confidence: float) -> bool:
+    """Return whether no difference from the baseline can be significant, in tables that have no comparison."""
+    pair_counts = [difference.pairs for metric in metrics for difference in metric.differences if is_tested(difference)]
+    significance_level = 1 - Fraction(str(confidence))
+    return bool(pair_counts) and compute_min_adjusted_p(max(pair_counts), len(pair_counts)) > significance_level
+
+
 def find_holm_families(summary: ComparisonSummary) -> HolmFamilies:
     """Find the tests over which the tables adjust their p-values, and those over which the sentences do."""
     table_differences = [(metric.name, difference) for metric in summary.metrics for difference in metric.differences]

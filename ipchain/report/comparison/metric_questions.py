@@ -123,9 +123,12 @@ def answer_metric_question(question: QuestionSummary, summary: ComparisonSummary
     return words.say("compared.sentence", what=write_metric_clause(question, summary, words))
 
 
-def write_metric_clause(question: QuestionSummary, summary: ComparisonSummary, words: Localizer) -> str:
-    """Answer a question that has a numeric answer, as a clause."""
-    return _MetricAnswerWriter(question, summary, words).write()
+def write_metric_clause(
+    question: QuestionSummary, summary: ComparisonSummary, words: Localizer, *, is_brief: bool = False
+) -> str:
+    """Answer a question that has a numeric answer, as a clause. If it `is_brief`, it gives only the range."""
+    writer = _MetricAnswerWriter(question, summary, words)
+    return writer.write_briefly() if is_brief else writer.write()
 
 
 class _MetricAnswerWriter:
@@ -160,6 +163,13 @@ class _MetricAnswerWriter:
         else:
             clause = self._describe_range(groups)
         return self._add_missing_values(clause)
+
+    def write_briefly(self) -> str:
+        """Give the range of the estimates, and name no cell."""
+        groups = [[cell] for cell in self._estimates]
+        if len(set(map(self._format_estimate, groups))) == 1:
+            return self.write()
+        return self._add_missing_values(self._describe_spread(groups, names_pairs=False))
 
     def _depends_on_load(self, cells: _Cells) -> bool:
         """Return whether the metric is a throughput, and these cells were offered different loads."""
@@ -271,23 +281,26 @@ class _MetricAnswerWriter:
     def _describe_range(self, groups: Sequence[_Cells]) -> str:
         """Give the lowest and the highest estimate. Name their cells only if one phrase covers all ties at each end."""
         lowest, highest = self._find_extremes(groups)
-        is_averaged = self._is_averaged([*lowest, *highest])
-        low = self._describe_amount(lowest)
-        high = self._describe_amount(highest)
         if not all(map(self._variants.have_simple_name, (lowest, highest))):
-            key = "compared.spread-mean" if is_averaged else "compared.spread"
-            clause = self._say(key, figure=self._metric_name, low=low, high=high)
-            return self._say("compared.see-table", what=self._add_difference(clause, groups, has_factor=True))
+            return self._say("compared.see-table", what=self._describe_spread(groups))
 
         clause = self._say(
-            "compared.ranged-mean" if is_averaged else "compared.ranged",
+            "compared.ranged-mean" if self._is_averaged([*lowest, *highest]) else "compared.ranged",
             figure=self._metric_name,
-            low=low,
+            low=self._describe_amount(lowest),
             low_where=self._variants.describe_cells(lowest),
-            high=high,
+            high=self._describe_amount(highest),
             high_where=self._variants.describe_cells(highest),
         )
         return self._add_difference(clause, groups, has_factor=True)
+
+    def _describe_spread(self, groups: Sequence[_Cells], *, names_pairs: bool = True) -> str:
+        lowest, highest = self._find_extremes(groups)
+        key = "compared.spread-mean" if self._is_averaged([*lowest, *highest]) else "compared.spread"
+        low = self._describe_amount(lowest)
+        high = self._describe_amount(highest)
+        clause = self._say(key, figure=self._metric_name, low=low, high=high)
+        return self._add_difference(clause, groups, has_factor=True, names_pairs=names_pairs)
 
     def _find_extremes(self, groups: Sequence[_Cells]) -> tuple[_Cells, _Cells]:
         """Find the cells with the lowest estimate and those with the highest, including ties."""
@@ -295,7 +308,9 @@ class _MetricAnswerWriter:
         highest = self._collect_ties(max(groups, key=self._pool_estimates), groups)
         return lowest, highest
 
-    def _add_difference(self, clause: str, groups: Sequence[_Cells], *, has_factor: bool) -> str:
+    def _add_difference(
+        self, clause: str, groups: Sequence[_Cells], *, has_factor: bool, names_pairs: bool = True
+    ) -> str:
         """Add to a clause how far the runs support the differences between the groups.
 
         The first case that applies decides:
@@ -303,7 +318,7 @@ class _MetricAnswerWriter:
         - The extremes are throughputs under different loads: add nothing.
         - The lowest estimate is only a lower bound: say that the order is unknown.
         - No test is significant: say so.
-        - Some tests are not significant, and the clause lists every cell: name those pairs.
+        - Some tests are not significant, and the clause lists every cell: name those pairs, if it `names_pairs`.
         - The extremes differ significantly: add their ratio, if it is large and `has_factor` allows it.
         """
         clause = self._mark_as_median(clause)
@@ -318,6 +333,8 @@ class _MetricAnswerWriter:
         if tests and len(insignificant_pairs) == len(tests):
             return self._say("compared.none-significant", what=clause)
         lists_every_cell = len(self._estimates) == len(groups) <= _MAX_LISTED_GROUPS
+        if insignificant_pairs and not names_pairs:
+            return self._say("compared.partly-tentative", what=clause)
         if insignificant_pairs and lists_every_cell:
             names = self._words.join_list(self._name_pair(*pair) for pair in insignificant_pairs)
             return self._say("compared.some-not-significant", what=clause, pairs=names)

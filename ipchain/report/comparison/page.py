@@ -82,7 +82,7 @@ def build_comparison_sheet(page_data: ComparisonPageData, language: Language) ->
     metrics_title_key = "comparison.title-figures" if has_intervals else "comparison.title-figures-without-intervals"
     sections: tuple[tuple[str, str, Iterable[Block]], ...] = (
         ("options", "comparison.title-options", _build_option_blocks(page_data, sheet, words)),
-        ("differences", "compared.title-differences", _build_difference_blocks(summary, answer, words)),
+        ("differences", "compared.title-differences", _build_difference_blocks(summary, answer, sheet, words)),
         ("figures", metrics_title_key, page_figures.build_metric_section(page_data, words)),
         ("only", "comparison.title-only", page_figures.build_single_axis_section(page_data, words)),
         ("checks", "comparison.title-checks", page_checks.build_check_section(page_data, words)),
@@ -115,9 +115,12 @@ def _build_option_blocks(page_data: ComparisonPageData, sheet: SheetPage, words:
         yield add_download_link(table, sheet, words)
 
 
-def _build_difference_blocks(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> Iterator[Block]:
-    """List the differences that the header does not show. Those that may be chance get a list of their own."""
-    differences = [difference for difference in answer.differences if difference not in answer.sentences]
+def _build_difference_blocks(
+    summary: ComparisonSummary, answer: ComparisonAnswer, sheet: SheetPage, words: Localizer
+) -> Iterator[Block]:
+    """List the differences that the first screen does not show. Those that may be chance get a list of their own."""
+    first_screen = words.sentences(*sheet.header.answer, sheet.remarks)
+    differences = [difference for difference in answer.differences if words.localize(difference) not in first_screen]
     if differences:
         yield SectionFinding(words.say("comparison.differences-lead", count=len(differences)))
 

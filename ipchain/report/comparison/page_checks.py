@@ -38,6 +38,12 @@ from ipchain.report.document.blocks import (
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import INVARIANT_CHECK_KINDS
 
+_CHECK_COUNT_KEYS: Final = (
+    "comparison.required-failed",
+    "comparison.optional-failed",
+    "comparison.checks-untested",
+    "comparison.checks-passed",
+)
 _MAX_FAILED_CHECK_COLUMNS: Final = 3
 _MAX_LISTED_NAMES: Final = 8
 _MAX_FAILED_RUNS_PER_CELL: Final = 3
@@ -61,7 +67,7 @@ def build_check_columns(page_data: ComparisonPageData, words: Localizer) -> Iter
     failed_expectations = [
         check
         for check in summary.checks
-        if check.kind not in INVARIANT_CHECK_KINDS and not check.built_in and _has_failed(check)
+        if check.kind not in INVARIANT_CHECK_KINDS and not check.built_in and check.has_failed
     ]
     required_failures = [check for check in failed_expectations if check.is_required]
     optional_failures = [check for check in failed_expectations if not check.is_required]
@@ -90,10 +96,6 @@ def _build_check_column(page_data: ComparisonPageData, check: CheckSummary, word
 
     heading = check.printed_name if check.is_required else f"{check.printed_name} · {words.say('comparison.wish')}"
     return GridColumn(heading, fields)
-
-
-def _has_failed(check: CheckSummary) -> bool:
-    return any(result.verdict == "does-not-hold" for result in check.cells)
 
 
 def _find_failed_run_page(page_data: ComparisonPageData, cell: str, check_id: str = "") -> str:
@@ -139,11 +141,9 @@ def build_check_section(page_data: ComparisonPageData, words: Localizer) -> Iter
     """Yield the section with a row for each check. Built-in guarantees that never failed are collapsed separately."""
     display_names = build_cell_display_names(page_data.summary, words)
     checks = [check for check in page_data.summary.checks if any(map(_was_applicable, check.cells))]
-    failed_count = sum(map(_has_failed, checks))
-    passed_count = sum(map(_holds_wherever_applicable, checks))
-    yield SectionFinding(
-        words.say("comparison.checks-finding", held=passed_count, total=len(checks), failed=failed_count)
-    )
+    counts = Counter(map(_classify_check, checks))
+    clauses = [words.say(key, count=counts[key]) for key in _CHECK_COUNT_KEYS if counts[key]]
+    yield SectionFinding(words.say("compared.sentence", what=words.join_list(clauses)) if clauses else "")
 
     def build_table(name: str, caption: str, table_checks: Sequence[CheckSummary]) -> Table:
         rows = []
@@ -153,7 +153,7 @@ def build_check_section(page_data: ComparisonPageData, words: Localizer) -> Iter
         headings = (words.say("comparison.head-check"), words.say("comparison.head-observed"))
         return Table(headings, rows, name, caption, ("named", "observed"))
 
-    intact_guarantees = [check for check in checks if check.built_in and not _has_failed(check)]
+    intact_guarantees = [check for check in checks if check.built_in and not check.has_failed]
     main_checks = [check for check in checks if check not in intact_guarantees]
     if main_checks:
         yield build_table("expectations", words.say("comparison.head-observed"), main_checks)
@@ -181,8 +181,12 @@ def _was_applicable(result: CheckInCell) -> bool:
     return bool(result.tested + result.untested + result.left_over + result.gave_up)
 
 
-def _holds_wherever_applicable(check: CheckSummary) -> bool:
-    return all(result.verdict == "holds" for result in check.cells if _was_applicable(result))
+def _classify_check(check: CheckSummary) -> str:
+    """Return the key of the clause that counts this check."""
+    if check.has_failed:
+        return "comparison.required-failed" if check.is_required else "comparison.optional-failed"
+    has_passed = all(result.verdict == "holds" for result in check.cells if _was_applicable(result))
+    return "comparison.checks-passed" if has_passed else "comparison.checks-untested"
 
 
 def _format_share(share: float, words: Localizer) -> str:

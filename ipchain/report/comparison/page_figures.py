@@ -17,7 +17,7 @@ from ipchain.analysis.metrics.statistics import Why
 from ipchain.report.charts.formatting import format_rounded_amount
 from ipchain.report.charts.plot import FULL_WIDTH, NARROW, ChartSize
 from ipchain.report.charts.scatter import ScatterAxis, ScatterPoint, ValueWithInterval, draw_scatter
-from ipchain.report.comparison.contrasts import get_reported_p_value
+from ipchain.report.comparison.contrasts import find_seed_shortfall, get_reported_p_value
 from ipchain.report.comparison.data import ComparisonPageData, PlotSpec
 from ipchain.report.comparison.interval_methods import (
     describe_student_t,
@@ -309,7 +309,11 @@ def build_metric_section(page_data: ComparisonPageData, words: Localizer) -> Ite
     methods = find_interval_methods(metrics)
     yield SectionFinding(_announce_metrics(len(metrics), methods, summary.confidence, words))
 
-    tables = [[_format_row(metric, estimate, words) for estimate in metric.cells] for metric in metrics]
+    lacks_seeds = find_seed_shortfall(summary) is not None
+    tables = [
+        [_format_row(metric, estimate, words, lacks_seeds=lacks_seeds) for estimate in metric.cells]
+        for metric in metrics
+    ]
     used_columns = _select_columns(tables, metrics, len(summary.made_from.seeds))
     for number, (metric, rows) in enumerate(zip(metrics, tables, strict=True), 1):
         columns = [column for column in rows[0] if column in used_columns]
@@ -353,8 +357,8 @@ def _select_columns(tables: list[list[_Row]], metrics: Sequence[MetricSummary], 
     return columns
 
 
-def _format_row(metric: MetricSummary, estimate: MetricInCell, words: Localizer) -> _Row:
-    """Format the table row of one cell."""
+def _format_row(metric: MetricSummary, estimate: MetricInCell, words: Localizer, *, lacks_seeds: bool) -> _Row:
+    """Format the table row of one cell. `lacks_seeds` says that no p-value can be significant."""
     unit = metric.unit
     difference = next((candidate for candidate in metric.differences if candidate.cell == estimate.cell), None)
     format_amount = partial(_format_amount, unit=unit, words=words)
@@ -368,7 +372,9 @@ def _format_row(metric: MetricSummary, estimate: MetricInCell, words: Localizer)
         _ESTIMATES[get_second_estimator(metric)]: second_value,
         _EXTREMES: _format_range(estimate.minimum, estimate.maximum, unit, words),
         **_format_difference(metric, difference, words),
-        _P_VALUE: _format_p_value(p_value),
+        _P_VALUE: words.say("comparison.p-too-few")
+        if lacks_seeds and p_value is not None
+        else _format_p_value(p_value),
     }
     # The forecast of further runs rests on the interval of the mean.
     if metric.leading_estimator == "mean":

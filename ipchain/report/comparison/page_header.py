@@ -1,16 +1,16 @@
-"""Builds the top of a comparison's page: the verdict, the answer, and the remarks on how certain it is.
+"""Builds the top of a comparison's page: the verdict, a short answer, and the remarks that follow its first table.
 
-The answer has statements, such as a failure of the ledger, and a reply to each question of the scenario. If the page is
-"narrowed", the replies cover only the cells (combinations of variants) that `focus` chose.
+The answer has findings, such as a failure of the ledger, and a reply to each question of the scenario. One that is too
+long for a headline gives way to a count or a range, because the table has the details. If the page is "narrowed", the
+replies cover only the cells (combinations of variants) that `focus` chose.
 """
 
-import re
 from collections.abc import Iterator, Mapping
 from typing import Final
 
 from ipchain.report.answers.layout import QuestionLayout
-from ipchain.report.charts.svg import estimate_text_width
-from ipchain.report.comparison.answer import write_statements
+from ipchain.report.comparison.answer import describe_main_range, find_worst_guarantee, write_statements
+from ipchain.report.comparison.contrasts import find_differing_outcomes
 from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.focus import FocusNamer
 from ipchain.report.comparison.legal_content import has_legal_results
@@ -23,8 +23,9 @@ from ipchain.report.comparison.overview import REGISTER_STATE_KEYS
 from ipchain.report.comparison.page_answer_grids import describe_case_facts
 from ipchain.report.comparison.page_tables import is_narrowed
 from ipchain.report.comparison.questions import answer_question_over_runs
+from ipchain.report.comparison.short_answers import count_cells_by_answer
 from ipchain.report.comparison.summary import ComparisonAnswer, ComparisonSummary
-from ipchain.report.comparison.wording import describe_untested_invariants
+from ipchain.report.comparison.wording import describe_tolerated_failures, describe_untested_invariants, fits_headline
 from ipchain.report.page.frame import PageHeader, VerdictBar
 from ipchain.report.page.verdict import choose_banner, translate_territorial_note
 from ipchain.report.page.words import Localizer
@@ -38,29 +39,37 @@ _EARLY_END_KEYS: Final[Mapping[str, str]] = {
     "budget": "comparison.budget",
     "failed": "comparison.failed",
 }
-_CLAUSE_END: Final = re.compile(r"[:;] |[\uff1a\uff1b]")
-_MAX_HEADLINE_WIDTH_EM: Final = 110
-"""About two lines."""
 
 
 def build_header(page_data: ComparisonPageData, answer: ComparisonAnswer, words: Localizer) -> tuple[PageHeader, str]:
-    """Build the header, and the paragraph of remarks that follows it. A failure takes the headline."""
+    """Build the header, and the paragraph of remarks for below the first table. A failure takes the headline."""
     summary = page_data.summary
-    statements = list(write_statements(summary, words))
-    replies = [_localize_reply(page_data, index) for index in range(len(summary.questions))]
+    findings, notes = write_statements(summary, words)
+    statements = [*findings, *notes]
+    worst_guarantee = find_worst_guarantee(summary)
+    replies = [
+        _localize_reply(page_data, index)
+        for index, question in enumerate(summary.questions)
+        # The headline already says where that guarantee was violated.
+        if question.kind != "always" or question.slots["guarantee"] != worst_guarantee
+    ]
 
     has_failed = summary.verdict == "does-not-hold" or answer.register != "whole"
-    headline = ""
-    if statements and (has_failed or not replies):
-        headline = statements.pop(0)
+    headline: list[str] = []
+    if has_failed and findings:
+        # Beside a failed ledger, the second finding is no metric, and may share the red of the first.
+        has_room = answer.register != "whole" and fits_headline(*findings[:2])
+        headline = list(findings[: 2 if has_room else 1])
+    elif statements and not replies:
+        headline = [_shorten_statement(statements.pop(0), summary, words)]
     elif replies and asks_for_whole_metric(summary.questions[0]) and has_numeric_answer(summary.questions[0]):
         _, first_reply = replies.pop(0)
-        headline = words.localize(first_reply)  # it names its metric, and needs no question
+        headline = [words.localize(first_reply)]  # it names its metric, and needs no question
 
     header = PageHeader(
         tab=f"{answer.tab(words.language)} · {translate_text(summary.title, words.language)}",
         question=summary.title,
-        answer=_split_headline(headline),
+        answer=headline,
         questions=[QuestionLayout(question, (reply,), (), (), (), ()) for question, reply in replies],
         is_alarm=has_failed,
         banner=choose_banner(summary.note, words, is_live=summary.made_from.transport != "simulated"),
@@ -69,13 +78,22 @@ def build_header(page_data: ComparisonPageData, answer: ComparisonAnswer, words:
     )
     caveat = words.localize(answer.caveat) if answer.caveat else ""
     remarks = (
-        describe_case_facts(page_data, words),
+        *(statement for statement in statements if statement not in headline),
         *_answer_at_far_end(page_data, words),
-        *statements,
+        describe_case_facts(page_data, words),
         caveat,
         *_list_notices(summary, words),
     )
     return header, words.sentences(*remarks)
+
+
+def _shorten_statement(statement: str, summary: ComparisonSummary, words: Localizer) -> str:
+    """Replace a long sentence on differences, which a collapsed section lists anyway."""
+    if fits_headline(statement) or summary.verdict != "holds":
+        return statement
+    if main_range := describe_main_range(summary, words):
+        return main_range
+    return words.say("compared.many-answers") if find_differing_outcomes(summary) else statement
 
 
 def _localize_reply(page_data: ComparisonPageData, index: int) -> tuple[LocalizedText, LocalizedText]:
@@ -83,32 +101,43 @@ def _localize_reply(page_data: ComparisonPageData, index: int) -> tuple[Localize
     question = page_data.summary.questions[index]
 
     def write_reply(language: Language) -> str:
-        if is_narrowed(page_data):
-            return _answer_in_focus(page_data, index, Localizer(language))
-        return answer_question_over_runs(question, page_data.summary, Localizer(language))
+        words = Localizer(language)
+        reply = _write_reply(page_data, index, words)
+        return reply if fits_headline(reply) else _write_reply(page_data, index, words, is_brief=True)
 
     return in_every_language(question.question.in_language), in_every_language(write_reply)
 
 
-def _answer_in_focus(page_data: ComparisonPageData, index: int, words: Localizer, *, is_far: bool = False) -> str:
-    """Answer a question for the focused cells, or for their counterparts at the far end of the sweep."""
-    focus = page_data.focus
-    assert focus is not None
-    cells = focus.far_cells if is_far else focus.cells
-    namer = FocusNamer(focus, page_data.summary, words)
-    summary = namer.narrow_summary(cells)
-    if not has_numeric_answer(summary.questions[index]):
+def _write_reply(
+    page_data: ComparisonPageData, index: int, words: Localizer, *, is_brief: bool = False, is_far: bool = False
+) -> str:
+    """Answer a question for the cells of the first table, or for their counterparts at the far end of the sweep."""
+    summary = page_data.summary
+    question = summary.questions[index]
+    if page_data.focus and is_narrowed(page_data):
+        cells = page_data.focus.far_cells if is_far else page_data.focus.cells
+        namer = FocusNamer(page_data.focus, summary, words)
+        summary = namer.narrow_summary(cells)
         clause = words.say("comparison.no-value")
-    else:
-        clause = write_metric_clause(summary.questions[index], summary, words)
-    where = words.say("compared.with", variants=namer.describe_fixed_settings(cells[0]))
-    return words.say("compared.here", where=where, what=clause)
+        if has_numeric_answer(summary.questions[index]):
+            clause = write_metric_clause(summary.questions[index], summary, words, is_brief=is_brief)
+        where = words.say("compared.with", variants=namer.describe_fixed_settings(cells[0]))
+        return words.say("compared.here", where=where, what=clause)
+
+    if not is_brief:
+        return answer_question_over_runs(question, summary, words)
+    if has_numeric_answer(question):
+        return words.say("compared.sentence", what=write_metric_clause(question, summary, words, is_brief=True))
+    return count_cells_by_answer(question, words)
 
 
 def _answer_at_far_end(page_data: ComparisonPageData, words: Localizer) -> Iterator[str]:
     """Answer the first question for the other end of the sweep, such as the largest number of offices."""
     if page_data.summary.questions and is_narrowed(page_data):
-        yield _answer_in_focus(page_data, 0, words, is_far=True)
+        reply = _write_reply(page_data, 0, words, is_far=True)
+        # The first reply's "no tested difference is significant" need not be read twice.
+        doubt = words.say("compared.none-significant", what="")
+        yield reply.replace(doubt, "") if doubt in _write_reply(page_data, 0, words) else reply
 
 
 def _build_verdict_bar(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> VerdictBar:
@@ -119,29 +148,30 @@ def _build_verdict_bar(summary: ComparisonSummary, answer: ComparisonAnswer, wor
 
     if summary.verdict == "does-not-hold":
         return VerdictBar("failed", words.say("comparison.stamp-failed"), counts, identity)
+    if summary.verdict == "holds":
+        counts = _describe_passed_checks(summary, answer, words) or counts
     if answer.register != "whole":
         label = format_argument(words.say(REGISTER_STATE_KEYS[answer.register]), "capital", words.language)
         return VerdictBar("failed", label, counts, identity)
     if summary.verdict != "holds":
         return VerdictBar("undecided", words.say("comparison.stamp-untested"), counts, identity)
 
-    if suspended_count := sum(bool(cell.suspended_by) for cell in summary.cells):
-        counts = words.say("comparison.suspended-count", count=suspended_count, total=len(summary.cells))
-    elif not any(result.failed for check in summary.checks for result in check.cells):
-        counts = words.say("comparison.none-failed", runs=summary.runs)
     if untested := describe_untested_invariants(summary, words.language):
         counts = words.sentences(counts, untested)
     return VerdictBar("holds", words.say("comparison.stamp-holds"), counts, identity)
 
 
-def _split_headline(headline: str) -> tuple[str, ...]:
-    """Split a long headline after the last clause that fits. The second part is set in smaller type."""
-    clause_ends = [match.end() for match in _CLAUSE_END.finditer(headline)]
-    clause_ends.append(len(headline))
-    fitting_ends = [end for end in clause_ends if estimate_text_width(headline[:end], 1) <= _MAX_HEADLINE_WIDTH_EM]
-    split_at = max(fitting_ends, default=clause_ends[0])
-    parts = (headline[:split_at].rstrip(), headline[split_at:])
-    return tuple(part for part in parts if part)
+def _describe_passed_checks(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> str:
+    """Say why a comparison holds. Empty if some runs failed a check that need not pass in all."""
+    if suspended_count := sum(bool(cell.suspended_by) for cell in summary.cells):
+        return words.say("comparison.suspended-count", count=suspended_count, total=len(summary.cells))
+    if failures := describe_tolerated_failures(summary, words):
+        return words.say("compared.sentence", what=failures)
+    if answer.register != "whole":
+        return words.say("comparison.allowed")
+    if any(result.failed for check in summary.checks for result in check.cells):
+        return ""
+    return words.say("comparison.none-failed", runs=summary.runs)
 
 
 def _list_notices(summary: ComparisonSummary, words: Localizer) -> Iterator[str]:

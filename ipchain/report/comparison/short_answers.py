@@ -40,6 +40,29 @@ def shorten_answers(question: QuestionSummary, words: Localizer) -> ShortAnswers
     return ShortAnswers(lines_by_cell, cells_by_note, words.say("comparison-view.head-in-law") if is_in_law else "")
 
 
+def count_cells_by_answer(question: QuestionSummary, words: Localizer) -> str:
+    """Say in one sentence how many cells give each short answer. With many answers, refer to the table."""
+    answers = shorten_answers(question, words)
+    varies = words.say("comparison-view.varies-by-seed")
+    counts = Counter(lines[0] if len(lines) == 1 else varies for lines in answers.lines_by_cell.values())
+    if not 0 < len(counts) <= _MAX_ANSWERS_PER_CELL:
+        return words.say("compared.many-answers")
+
+    clauses = (
+        words.say("comparison-view.answer-count", answer=answer, count=count, total=counts.total())
+        for answer, count in counts.most_common()
+    )
+    text = words.say("comparison-view.separator").join(clauses)
+    if answers.heading:
+        text = words.say("compared.colon").join((answers.heading.lower(), text))
+
+    assumed_mark = words.say("assumed.marked", what="")
+    are_assumed = [assumed_mark in words.localize(reply.answer) for reply in question.replies]
+    if any(are_assumed) and assumed_mark not in text:
+        text = words.say("assumed.marked" if all(are_assumed) else "comparison-view.partly-assumed", what=text)
+    return words.say("compared.sentence", what=text)
+
+
 def _split_reply(reply: ReplyInCell, words: Localizer) -> tuple[str, str]:
     return split_off_reason(words.localize(reply.brief.value if reply.brief else reply.answer), words)
 

@@ -11,6 +11,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from typing import Final
 
 from ipchain.report.comparison.summary import ComparisonSummary
+from ipchain.report.document.terminal import count_columns
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import find_template
 from ipchain.sentences.sentence import format_argument
@@ -19,7 +20,7 @@ from ipchain.simulator.comparisons.swept import name_setting
 
 _MAX_LISTED_NAMES: Final = 4
 _MAX_BRIEF_LENGTH: Final = 90
-"""In a headline, cells whose description has more characters are only counted."""
+"""In a headline, cells whose description has more characters are only counted. A Chinese one counts twice."""
 
 _Selection = dict[str, list[str]]
 """Variants by axis. They select every cell that combines them."""
@@ -107,12 +108,16 @@ class VariantNamer:
     def describe_cells_briefly(self, cells: Collection[str], among: Collection[str] = ()) -> str:
         """Describe cells like `describe_cells`, but only count them if that would be too long for a headline."""
         if self.are_only_counted(cells, among):
-            return self._say("compared.some-cells", count=len(cells), total=len(among or self._variants_by_cell))
+            return self.count_cells(cells, among)
         return self.describe_cells(cells, among)
+
+    def count_cells(self, cells: Collection[str], among: Collection[str] = ()) -> str:
+        """Describe cells by their number alone: `with 9 of the 35 options`."""
+        return self._say("compared.some-cells", count=len(cells), total=len(among or self._variants_by_cell))
 
     def are_only_counted(self, cells: Collection[str], among: Collection[str] = ()) -> bool:
         """Return whether the description of these cells is too long for a headline."""
-        return len(cells) != 1 and len(self.describe_cells(cells, among)) > _MAX_BRIEF_LENGTH
+        return len(cells) != 1 and count_columns(self.describe_cells(cells, among)) > _MAX_BRIEF_LENGTH
 
     def describe_further_cells(self, cells: Collection[str], described_cells: Collection[str]) -> str:
         """Describe `cells` in a sentence that has already named `described_cells`.
@@ -153,7 +158,7 @@ class VariantNamer:
             return False
         selection = self._find_minimal_selection(list(cells), self._variants_by_cell)
         is_truncated = any(len(variants) > _MAX_LISTED_NAMES + 1 for variants in selection.values())
-        return not is_truncated and len(self._describe_selection(selection)) <= _MAX_BRIEF_LENGTH
+        return not is_truncated and count_columns(self._describe_selection(selection)) <= _MAX_BRIEF_LENGTH
 
     def have_simple_name(self, cells: Collection[str]) -> bool:
         """Return whether these cells have a short name that cannot be misread.

@@ -47,7 +47,7 @@ class SheetPage(Struct, frozen=True, kw_only=True):
         footer: Says what made the page.
         print_header: Identifies the page on every printed sheet and exported figure.
         version: The version of ipchain that the page names.
-        remarks: A paragraph directly below the header.
+        remarks: A paragraph below the first table.
         folded_tables: The tables inside the collapsed sections. They are listed here so that they are exported too.
     """
 
@@ -65,10 +65,11 @@ class SheetPage(Struct, frozen=True, kw_only=True):
 def render_sheet_page(sheet: SheetPage, language: Language, authors_language: str) -> bytes:
     """Render the page in UTF-8. The same sheet gives the same bytes."""
     words = Localizer(language)
-    first_screen: list[Block] = [Paragraph(TextWithCaveats(sheet.remarks), "remarks")] if sheet.remarks else []
-    first_screen += (
+    first_screen: list[Block] = [
         add_download_link(table, sheet, words) for table in sheet.tables if isinstance(table, ComparisonGrid)
-    )
+    ]
+    if sheet.remarks:
+        first_screen.insert(1, Paragraph(TextWithCaveats(sheet.remarks), "remarks"))
     if charts := [add_download_link(table, sheet, words) for table in sheet.tables if isinstance(table, ChartBlock)]:
         heading = Heading(StyledText(words.say("comparison.title-charts"), "hidden-words"), level=2)
         first_screen += (heading, BlockGroup("div", charts, "plots"))

@@ -25,11 +25,7 @@ from tests.support.wording.sentences import pattern, wording
 
 EXPECTED = f"{LIED_TO}  - {{id: parts, violates: same-ledger, where: {{consensus: trusting}}}}\n"
 SPLIT = wording(
-    "compared.here-not-there",
-    where="with consensus = trusting",
-    what=wording("compared.split", runs=" in 2 of 2 runs"),
-    there="with consensus = wary",
-    runs=2,
+    "compared.here", where="with consensus = trusting", what=wording("compared.split", runs=" in 2 of 2 runs")
 )
 SPLIT_WITH_CAVEAT = f"{SPLIT} {wording('compared.few-seeds', runs=2)}"
 OF_CONSENSUS = wording("compared.instead-of", after="consensus = qqpbft", before="consensus = qqraft").capitalize()
@@ -272,7 +268,7 @@ load: [{register: {kind: trade-mark}, rate: 0.5 / s}]
 def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "quorum.ipchain.yaml").write_text(LOSES_QUORUM)
-    said = f"With faults = majority, {wording('compared.stood-still', runs=' in 2 of 2 runs')};"
+    said = f"With faults = majority, {wording('compared.stood-still', runs=' in 2 of 2 runs')}."
 
     assert main(["run", "quorum.ipchain.yaml", "--jobs", "1"]) == 0
     lines = capsys.readouterr().out.splitlines()
@@ -288,7 +284,7 @@ def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(t
 
 
 @pytest.mark.slow
-def test_the_cells_beside_a_single_troubled_one_are_not_listed_by_name():
+def test_only_the_troubled_cell_is_named():
     real = summarize_comparison(comparison(HOLDING))
     choices = [{"links": links, "faults": faults} for links in ("a", "b") for faults in ("c", "d")]
     cells = tuple(
@@ -302,8 +298,9 @@ def test_the_cells_beside_a_single_troubled_one_are_not_listed_by_name():
         real, cells=cells, axes=axes, checks=(), metrics=(), axis_effects=(), baseline="a+c"
     )
 
-    said = pattern("compared.here-not-there", there=wording("compared.other-cells"))
-    assert said.fullmatch(build_comparison_answer(summary).sentences[0].en).groups()[-2:] == ("6", "runs")
+    stall = wording("compared.stood-still", runs=" in 2 of 2 runs")
+    sentence = wording("compared.here", where="with links = a and faults = c", what=stall)
+    assert build_comparison_answer(summary).sentences[0].en == sentence
 
 
 def test_equal_metrics_are_not_listed_among_tentative_differences():

@@ -9,7 +9,7 @@ from ipchain.report.comparison.markdown import format_comparison_markdown
 from ipchain.report.comparison.terminal.output import format_verdict
 from ipchain.report.comparison.terminal.view import ComparisonView
 from tests.support.report.comparison_story import LIED_TO, comparison, html, print_comparison, shown
-from tests.support.wording.sentences import wording
+from tests.support.wording.sentences import pattern, wording
 
 EXPECTED = f"{LIED_TO}  - {{id: parts, violates: same-ledger, where: {{consensus: trusting}}}}\n"
 
@@ -40,7 +40,7 @@ def test_the_sheet_and_the_page_say_so_too():
     page = unescape(html(text=LIED_TO).decode())
     first_screen = page.partition('<div id="details"')[0]
     assert first_screen.count(f"</b>{wording('comparison.register-split')}<") == 1  # in the one cell
-    assert wording("compared.met", count=2, total=2) in page
+    assert pattern("comparison.only-optional").search(first_screen)
 
 
 @pytest.mark.broad

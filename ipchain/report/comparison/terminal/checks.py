@@ -75,7 +75,7 @@ def format_unmet_checks(view: ComparisonView, path: str, *, is_quiet: bool = Fal
     Required checks come first. With `is_quiet`, optional checks and expected violations are left out.
 
     An optional built-in invariant gets no block if earlier blocks already show that the ledger failed in all the cells
-    in which it failed. Such invariants share one line at the end.
+    in which it failed. Such invariants share one block at the end.
     """
     blocks: list[Block] = []
     explained_cells: set[str] = set()
@@ -100,12 +100,20 @@ def format_unmet_checks(view: ComparisonView, path: str, *, is_quiet: bool = Fal
         }
 
     if consequent_failures:
-        names = view.words.join_list(check.printed_name for check in consequent_failures)
-        line = HangingLine(format_label(VERDICT_LABELS["does-not-hold"], "bad"), names)
-        blocks.append(SpreadLine(line, _locate_check(consequent_failures[0], path, view)))
+        blocks += _format_consequent_failures(view, consequent_failures, path)
     yield from blocks
     if blocks and not is_quiet:
         yield BLANK
+
+
+def _format_consequent_failures(view: ComparisonView, checks: Sequence[CheckSummary], path: str) -> Iterator[Block]:
+    say = view.words.say
+    names = view.words.join_list(check.printed_name for check in checks)
+    line = HangingLine(format_label(VERDICT_LABELS["does-not-hold"], "bad"), names)
+    yield SpreadLine(line, _locate_check(checks[0], path, view))
+    cells = {result.cell for check in checks for result in check.cells if result.failed}
+    where = say("comparison-view.where-ledger-failed", count=len(cells))
+    yield from format_values([LabelledValue("options", say("comparison-view.label-options"), where)], "bad")
 
 
 def _collect_cells(results: Sequence[CheckInCell]) -> set[str]:

@@ -13,7 +13,11 @@ from ipchain.report.comparison.summary import ComparisonSummary
 from ipchain.report.comparison.terminal.answers import format_findings
 from ipchain.report.comparison.terminal.checks import format_passed_limits, format_unmet_checks
 from ipchain.report.comparison.terminal.view import ComparisonView
-from ipchain.report.comparison.wording import describe_untested_invariants, format_verdict_label
+from ipchain.report.comparison.wording import (
+    describe_tolerated_failures,
+    describe_untested_invariants,
+    format_verdict_label,
+)
 from ipchain.report.document.blocks import Block, HangingLine, StyledText, TerminalColumn, TerminalTable
 from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.markdown import VERDICT_LABELS
@@ -164,6 +168,8 @@ def _count_options(view: ComparisonView) -> str:
     if passing_count == len(verdicts):
         if any(cell.suspended_by for cell in view.summary.cells):
             return say("comparison-view.suspended", total=len(verdicts))
+        if failures := describe_tolerated_failures(view.summary, view.words):
+            return failures
         has_problems = any(map(view.list_problems, view.cells))
         return say("comparison-view.all-meet" if has_problems else "comparison-view.all-hold", total=len(verdicts))
 
