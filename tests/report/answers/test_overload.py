@@ -8,6 +8,7 @@ from ipchain.simulator.facts.bottlenecks import list_bottlenecks
 from ipchain.simulator.facts.overload import find_overload
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.wording.sentences import pattern
 
 pytestmark = pytest.mark.slow
 
@@ -102,10 +103,12 @@ def test_a_comparison_begins_with_the_cell_that_is_overloaded():
     file["variants"] = {"consensus": {"roomy": small | {"block_size": 100}, "cramped": small}}
     file["compare"] = {"axes": {"consensus": ["roomy", "cramped"]}, "seeds": "1-2"}
 
-    first = ipchain.compare(file, jobs=1).answer.sentences[0].en
+    first, *others = (sentence.en for sentence in ipchain.compare(file, jobs=1).answer.sentences)
 
     found = [
         find_overload(facts, facts.requests.timings)
         for facts in map(facts_of, (alone | {"seed": 1}, alone | {"seed": 2}))
     ]
-    assert first.index("cramped") < first.index(f"{sum(one.queued for one in found) / 2:.0f}") < first.index("roomy")
+    assert pattern("compared.here", where="With consensus = cramped", what=pattern("compared.overloaded")).search(first)
+    queued = f"{sum(one.queued for one in found) / 2:.0f}"
+    assert any(map(pattern("compared.overload-size", queued=queued).fullmatch, others))

@@ -139,5 +139,7 @@ def test_the_failures_that_follow_from_a_fork_say_where_they_occurred():
 @pytest.mark.parametrize(("seeds", "are_too_few"), [((1, 2), True), (tuple(range(1, 8)), False)])
 def test_the_page_gives_no_p_value_if_the_seeds_are_too_few(language, seeds, are_too_few):
     page = render_comparison_page(shown(WORDY, seeds), language).decode()
+    (difference,) = shown(WORDY, seeds).summary.metrics[0].differences
 
     assert (f">{wording('comparison.p-too-few', language)}<" in page) == are_too_few
+    assert (f">{difference.adjusted_p:.3f}<" in page) != are_too_few
