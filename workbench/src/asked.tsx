@@ -1,5 +1,5 @@
 // The story's first question as a sentence with editable slots. A kind without a template shows the run's wording.
-import { replaceOffice, withOffice } from "./changes";
+import { replaceOffice, withOffice, withProseUpdated } from "./changes";
 import { OfficeSlot } from "./country";
 import { ChoiceButton } from "./dialog";
 import { findRow } from "./lines";
@@ -115,11 +115,10 @@ function QuestionSlot({
     );
     const question = asMapping(get(story.data, getQuestionPath(story)));
     const isWritten = Object.hasOwn(question, kind.key);
-    story.edit(
-      isWritten
-        ? put(text, [...getQuestionPath(story), kind.key], newSlots)
-        : put(text, getQuestionPath(story), { [kind.key]: newSlots }),
-    );
+    const edited = isWritten
+      ? put(text, [...getQuestionPath(story), kind.key], newSlots)
+      : put(text, getQuestionPath(story), { [kind.key]: newSlots });
+    story.edit(withProseUpdated(edited, story));
   };
   const right = story.latest?.answer.rights.find(({ id }) => id === slots.right);
   const origin = kind.key === "ranks_from" && name === "at_office" && right && officeName(story.data, right.office);
@@ -183,7 +182,8 @@ function QuestionKindMenu({ story }: { story: Story }) {
       {listQuestionKinds().map((kind) => {
         const [key] = listSlots(kind);
         const subject = key && subjectOf(kind, key);
-        const pick = () => story.edit(put(story.text, getQuestionPath(story), { [kind.key]: subject }));
+        const pick = () =>
+          story.edit(withProseUpdated(put(story.text, getQuestionPath(story), { [kind.key]: subject }), story));
         return (
           subject && (
             <ChoiceButton key={kind.key} name={kind.meaning[screen.language] ?? kind.meaning.en} onPick={pick} />

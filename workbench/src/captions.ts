@@ -12,7 +12,7 @@ import { lookUp } from "./words";
 const MIN_NEW_WORDS = 4;
 
 export function findCaption(story: Story, line: EventLine): Localized | undefined {
-  const caption = asText(line.value.say).trim();
+  const caption = asText(get(story.own.data, [...line.path, "say"])).trim();
   if (!caption || isOutdated(story, line) || !addsToSentence(story, line, caption)) return undefined;
   return line.row?.said.en === caption ? line.row.said : { en: caption };
 }

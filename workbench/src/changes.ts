@@ -8,12 +8,13 @@ import {
   findWrittenForm,
   officeName,
   listOffices,
-  findVerb,
+  withoutInvented,
 } from "./options";
+import { isTitleOutdated, listOldNames, splitAtName, withoutOutdatedLabels, withRightsRenamed } from "./prose";
 import { update } from "./screen";
 import { type Group, type Key, type Row, type Shape, site } from "./site";
 import type { Story } from "./story";
-import { drop, freshName, put, switchedOff, withSwitchToggled, withOfficeReplaced, parseValues } from "./text";
+import { drop, freshName, put, switchedOff, withSwitchToggled, withIdReplaced, parseValues } from "./text";
 import {
   asList,
   asMapping,
@@ -52,12 +53,9 @@ export function writeSlot(story: Story, path: Path, value: Value | undefined, ba
       if (key.key !== writtenKey) text = drop(text, [...parentPath, key.key]);
     }
   }
-  const [list = "", i = 0, key] = path;
-  if (list === "steps" || list === "faults") {
-    // The author's caption would now tell another story.
-    const word = findVerb(list, asMapping(get(story.data, [list, i])));
-    if (key === word?.key) text = drop(text, [list, i, "say"]);
-  }
+  const isName = writtenKey === "words" || (path[0] === "parties" && writtenKey === "name");
+  const oldName = isName ? asText(get(story.data, path)) : "";
+  text = withRightsRenamed(withProseUpdated(text, story, oldName, asText(value)), oldName, asText(value));
   text = withReferences(text, story, value);
 
   const isLongPeriod = PERIOD_KEYS.includes(writtenKey) && isCalendarLength(asText(value));
@@ -230,20 +228,25 @@ export function withOffice(story: Story, code: string): string {
   return story.isNeeds ? put(story.text, ["filings", code], DEFAULT_FILINGS) : withOfficeToggled(story, code);
 }
 
-/** Replace one office by another throughout. Captions of the affected rows are dropped: they name the old office. */
+/** Replace one office by another throughout. */
 export function replaceOffice(story: Story, from: string, to: string): void {
-  const captions = ["steps", "faults"].flatMap((list) =>
-    entries(story.data, list).flatMap((entry, i) => (listScalars(entry).includes(from) ? [[list, i, "say"]] : [])),
-  );
-  const text = withOfficeReplaced(
-    captions.reduce((edited, path) => drop(edited, path), withOfficeSwitchesMoved(story.text, from, to)),
-    from,
-    to,
-  );
-  const title = asText(story.data?.title);
-  const oldName = officeName(story.data, from);
-  const newName = officeName(story.data, to);
-  story.edit(title.includes(oldName) ? put(text, ["title"], title.replaceAll(oldName, newName)) : text);
+  const text = withIdReplaced(withOfficeSwitchesMoved(story.text, from, to), from, to);
+  story.edit(withProseUpdated(text, story, officeName(story.data, from), officeName(story.data, to)));
+}
+
+/**
+ * Drop the labels that an edit has outdated, and a title that asks an outdated question. A title follows a new name.
+ * The user's other prose stays; `deriveOwnScenario` takes care of what is inherited.
+ */
+export function withProseUpdated(text: string, { data }: Story, oldName = "", newName = ""): string {
+  const [before, after] = [data ?? {}, parseValues(text) ?? {}];
+  const edited = withoutOutdatedLabels(text, before, listOldNames(before, after));
+  const title = asText(after.title);
+  const pieces = withoutInvented(oldName) && newName ? splitAtName(title, withoutInvented(oldName)) : [title];
+  if (/[?？]$/.test(title) && isTitleOutdated(before, { ...after, title: pieces.join(" ") })) {
+    return drop(edited, ["title"]);
+  }
+  return pieces.length > 1 ? put(edited, ["title"], pieces.join(newName)) : edited;
 }
 
 function withOfficeToggled(story: Story, code: string, details?: Mapping): string {

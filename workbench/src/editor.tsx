@@ -97,16 +97,16 @@ function useRestoredFocus(): void {
 }
 
 /** The title in the text; with its translations while it is that of the shipped question. */
-export function getTitle({ name, data, original }: Story): Localized {
-  const written = asText(data?.title) || name;
+export function getTitle({ name, own, original }: Story): Localized {
+  const written = asText(own.data?.title) || name;
   return original && written === original.data?.title ? original.answer.title : { en: written };
 }
 
 /** The story's description: only its first sentence, until it is expanded. */
 function Description({ story }: { story: Story }) {
   const [isOpen, setOpen] = useState(false);
-  const written = asText(story.data?.description).trim();
-  const isRunCurrent = story.latest && isSame(story.data?.description, story.latest.data?.description);
+  const written = asText(story.own.data?.description).trim();
+  const isRunCurrent = story.latest?.answer.description.en.trim() === written;
   const description = (isRunCurrent && story.latest?.answer.description) || { en: written };
   const fullText = localise(description);
   if (!fullText) return null;

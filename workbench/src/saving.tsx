@@ -45,7 +45,7 @@ export function SaveMenu({ story }: { story: Story }) {
       <ChoiceButton
         name={say(`save-${kind}`)}
         about={say("about-text")}
-        onPick={() => save(`${story.name}.${story.isNeeds ? "needs" : "ipchain"}.yaml`, story.text)}
+        onPick={() => save(`${story.name}.${story.isNeeds ? "needs" : "ipchain"}.yaml`, story.own.text)}
       />
       {run && (
         <ChoiceButton name={say("save-page")} about={say("about-page")} onPick={() => void saveReport(story, run)} />

@@ -1,4 +1,5 @@
 // One open scenario. Its text is the only state: all else is Python's result for that text, or for an earlier one.
+import { deriveOwnScenario } from "./inherited";
 import { COMPARED_SEEDS, RUN_TIMEOUT_S, MAX_TEXT_BYTES, formatSize } from "./limits";
 import { fromBase64 } from "./link";
 import { asNoResult, type Files, NoResult, type Progress, python, hintPython } from "./python";
@@ -58,6 +59,8 @@ export class Story {
   text = "";
   /** The text as values; null if it cannot be shown as sentences. */
   data: Mapping | null = null;
+  /** What is run and saved. */
+  own = deriveOwnScenario("");
   files: Files = new Map();
   /** The shipped question's run, the latest one, and the one from which changes are counted. */
   readonly original: Run | null = null;
@@ -93,6 +96,7 @@ export class Story {
       this.files = new Map(Object.entries(question.files).map(([file, base64]) => [file, fromBase64(base64)]));
       this.text = question.text;
       this.data = parseValues(this.text);
+      this.own = deriveOwnScenario(this.text);
       this.original = {
         text: this.text,
         data: this.data,
@@ -222,6 +226,7 @@ export class Story {
         this.work = progress;
         update();
       })
+      .then((result) => this.locateProblems(result, text, files))
       .catch(asNoResult);
     this.work = null;
     clearTimeout(this.timer);
@@ -306,7 +311,7 @@ export class Story {
 
   /** The other questions whose answers differ from those of an earlier run. */
   differences(run: Run, earlier: Run): Promise<Differences> {
-    return python.call("changed", { ...this.request(run.text), earlier: earlier.text }, run.files);
+    return python.call("changed", { ...this.request(run.text), earlier: this.request(earlier.text).text }, run.files);
   }
 
   /** The files of the certificates that the story issues, or of one on this right. */
@@ -326,7 +331,15 @@ export class Story {
     return run?.text === this.text && [...this.files].every(isFileCurrent);
   }
 
-  private request(text: string) {
+  /** The lines of a problem must be those of the text that the user sees. */
+  private async locateProblems(reply: Reply, text: string, files: Files): Promise<Reply> {
+    if (reply.problems.length === 0 || this.request(text).text === text) return reply;
+    const checked = await python.call<Reply>("check", { name: this.name, text }, files);
+    return checked.problems.length > 0 ? checked : reply;
+  }
+
+  private request(written: string) {
+    const { text } = deriveOwnScenario(written);
     return { name: this.name, text, seeds: COMPARED_SEEDS, wall_time_us: RUN_TIMEOUT_S * 1e6 };
   }
 
@@ -341,6 +354,7 @@ export class Story {
   private setText(text: string, delayMs: number): void {
     this.text = text;
     this.data = parseValues(text);
+    this.own = deriveOwnScenario(text);
     this.problems = [];
     this.failure = this.hintFailure = null;
     this.isRunRequested = false;

@@ -281,12 +281,12 @@ export function swap(text: string, list: string, i: number, j: number): string {
   return splice(splice(text, ...second, text.slice(...first)), ...first, text.slice(...second));
 }
 
-/** Replace an office code as a key, as a value, or in a change such as `central=DE`; but not in free text. */
-export function withOfficeReplaced(text: string, from: string, to: string): string {
+/** Replace an id as a key, as a value, in a change (`central=DE`) or in a part (`mark/a`); but not in free text. */
+export function withIdReplaced(text: string, from: string, to: string): string {
   const offsets: number[] = [];
   visit(parse(text), {
     Scalar(_, node) {
-      if (String(node.value).split("=").at(-1) === from)
+      if (String(node.value).split("=").at(-1)?.split("/")[0] === from)
         offsets.push(text.lastIndexOf(from, findEnd(text, node) - from.length));
     },
   });

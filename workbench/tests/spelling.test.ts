@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { hasDates } from "../src/dates";
 import { listComparedPaths } from "../src/spelling";
-import { drop, insert, parseValues, pathsAt, put, withOfficeReplaced, withSwitchToggled } from "../src/text";
+import { drop, insert, parseValues, pathsAt, put, withIdReplaced, withSwitchToggled } from "../src/text";
 import type { Path, Value } from "../src/values";
 
 const WITH_IDS = `consensus: {model: raft, members: [EM]}
@@ -69,7 +69,7 @@ for (const [spelling, text] of Object.entries({ ids: WITH_IDS, names: WITH_NAMES
     assert.equal(drop(text, ["steps", 0, "say"]), text.replace(/ (say|label): EM,/, ""));
     assert.equal(withSwitchToggled(withSwitchToggled(text, "sale"), "sale"), text);
     assert.equal(withSwitchToggled(text, "consensus.members"), text.replace(/switched_off.*\n/, ""));
-    assert.match(withOfficeReplaced(text, "EM", "JP"), /(say|label): EM, assign: \{at_office: JP/);
+    assert.match(withIdReplaced(text, "EM", "JP"), /(say|label): EM, assign: \{at_office: JP/);
     assert.deepEqual(pathsAt(text, [text.indexOf("10 %")]), [["faults", 0, "lose", "share"]]);
   });
 }

@@ -12,7 +12,7 @@ import {
   pathsAt,
   put,
   parseValues,
-  withOfficeReplaced,
+  withIdReplaced,
   swap,
   switchedOff,
   withSwitchToggled,
@@ -157,7 +157,7 @@ void test("an office is renamed in keys, values and changes, and not in words or
   const text = (code: string) =>
     `offices: {${code}: {}, EM: {}} # DE\nsteps: [{say: DE, x: {words: DE, to: ["${code}", DEAL]}}]\nbut_for: [central=${code}]\n`;
 
-  assert.equal(withOfficeReplaced(text("DE"), "DE", "NO"), text("NO"));
+  assert.equal(withIdReplaced(text("DE"), "DE", "NO"), text("NO"));
 });
 
 for (const parties of [" [Alice, Bob]", "\n  - Alice\n  - Bob:", "\n- Alice\n- id: Bob"]) {

@@ -1,0 +1,166 @@
+"""An edited scenario is the user's own: nothing that it has inherited speaks for it."""
+
+import re
+from pathlib import Path
+
+import pytest
+import yaml
+
+import ipchain
+from ipchain.scenario.files import find_scenario
+from ipchain.sentences.catalogue import load_section
+from tests.support.workbench.checks import downloaded, rewrite, text_of
+from tests.support.workbench.tasks import link
+from tests.support.workbench.users import Mouse
+
+SHIPPED = find_scenario("cable-cut").raw.decode()
+OTHER_BUYER = SHIPPED.replace("to: borealis", "to: daintree")
+SET_ASIDE = load_section("en", "workbench-story")["inherited-set-aside"]
+GALLERY = Path(__file__).with_name("questions.txt").read_text(encoding="utf-8").split()
+WITH_PARTIES = [name for name in GALLERY if b"\nparties:" in find_scenario(name).raw]
+NEW_NAMES = ["Heron SA", "Kestrel GmbH", "Osprey BV", "Plover Oy", "Tern AB", "Wagtail KK", "Zosterops Ltd"]
+
+
+@pytest.fixture(scope="module")
+def editor(browser, address):
+    """A user whose browser runs nothing, which makes an edit cheap."""
+    with browser.new_context() as context:
+        context.add_init_script("delete globalThis.WebAssembly")
+        user = Mouse(context.new_page())
+        user.page.goto(address)
+        yield user
+
+
+def save(user, button="Save scenario"):
+    user.press("Save")
+    return downloaded(user, button)[1]
+
+
+def save_scenario(user):
+    return ipchain.load_text(save(user), "mine")
+
+
+def open_afresh(user, fragment):
+    user.start_again()
+    user.go(fragment)
+    user.see(".question")
+
+
+def test_another_buyer_fails_no_inherited_expectation_here_or_on_the_command_line(user):
+    user.go("cable-cut")
+    user.choose("assignee", "Daintree Stores", "#steps-2")
+    user.answer()
+    report = save(user, "Save report")
+    result = ipchain.run(save_scenario(user))
+
+    assert not ipchain.run(ipchain.load_text(OTHER_BUYER)).ok
+    assert SET_ASIDE in user.read(".description")
+    assert not user.read(".expectations.fail")
+    assert SET_ASIDE in report
+    assert "licence-goes-through" not in report
+    assert "the new owner" not in report
+    assert result.ok
+    assert SET_ASIDE in result.report("en").html
+
+
+def test_expectations_are_set_aside_in_a_link_of_another_name_and_after_a_reload(editor):
+    open_afresh(editor, link(OTHER_BUYER))
+    editor.page.reload()
+
+    assert SET_ASIDE in editor.see(".description")
+    assert [expectation.id for expectation in save_scenario(editor).value.expect] == ["one-owner"]
+    assert text_of(editor) == OTHER_BUYER
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("expect:\n", "expect:\n  - {id: mine, at_end: {right: aurora-mark, owner: borealis}}\n"),
+        ("licensees: [daintree]", "licensees: [carpathia]"),
+    ],
+    ids=["written", "changed"],
+)
+def test_an_expectation_of_the_user_decides(editor, old, new):
+    open_afresh(editor, link(OTHER_BUYER.replace(old, new)))
+    scenario = save_scenario(editor)
+
+    assert len(scenario.value.expect) == 2
+    assert not ipchain.run(scenario).ok
+
+
+@pytest.mark.parametrize("addition", ["# a comment\n", "switched_off: [cable-cut]\n"])
+def test_a_comment_or_a_switch_sets_nothing_aside(editor, addition):
+    open_afresh(editor, link(SHIPPED + addition))
+
+    assert save(editor) == SHIPPED + addition
+
+
+def test_an_edited_case_keeps_the_question_that_its_expectations_imply(editor):
+    text = editor.run("() => SITE.cases.find(({ text }) => text.includes('exactly: 4000 USD')).text")
+    open_afresh(editor, link(text.replace("amount: 1000 USD", "amount: 700 USD")))
+    result = ipchain.run(save_scenario(editor))
+
+    assert result.ok
+    assert result.answer.questions[0].kind == "owed"
+
+
+def test_a_problem_has_its_line_in_the_text_that_the_user_sees(user):
+    text = f"{OTHER_BUYER}colour: red\n"
+    user.go(link(text))
+
+    assert str(text.count("\n")) in user.see(".problem")
+
+
+def test_a_file_with_renamed_parties_has_no_label_with_an_old_name(user):
+    text = SHIPPED.replace("Aurora Foods (invented)", "Heron SA").replace("words: AURORA", "words: HERON")
+    user.go(link(text.replace("Borealis Trading (invented)", "Kestrel GmbH")))
+    assert "Kestrel GmbH" in user.answer()
+    report = save(user, "Save report")
+
+    assert re.findall("Aurora|AURORA|Borealis", report) == []
+    assert "IP Australia verifies that certificate without asking Rospatent" in report
+
+
+def test_another_question_takes_the_title_away(editor):
+    title = ipchain.load_text(SHIPPED).title
+    open_afresh(editor, "cable-cut")
+    editor.press("More for the question")
+    editor.press("whether a right is in force, and until when")
+    assert title not in editor.read("h1") + save(editor)
+
+    open_afresh(editor, "cable-cut")
+    rewrite(editor, lambda text: text.replace("  owner: aurora-mark\n", "  status: aurora-mark\n"))
+    assert title not in editor.read("h1") + save(editor)
+
+
+def test_the_title_and_description_of_a_starter_keep_no_old_mark_party_or_question(editor):
+    editor.start_again()
+    editor.go("/start/owner")
+    editor.choose("an office", "Japan")
+    editor.type("words", "LUNA", "#steps-0")
+    editor.press("All settings")
+    editor.type("Party 1", "Heron SA")
+    assert "LUNA" in editor.read("h1")
+    assert re.findall("NOVA|Acacia", save(editor)) == []
+
+    editor.press("More for the question")
+    editor.press("whether a right is in force, and until when")
+    assert "Who owns" not in editor.read("h1")
+
+
+@pytest.mark.parametrize("name", WITH_PARTIES)
+def test_renaming_every_party_leaves_no_old_name_in_the_report(editor, name):
+    source = find_scenario(name)
+    parties = yaml.safe_load(source.raw)["parties"]
+    old_names = {word for key, party in parties.items() for word in (key, party["name"].split()[0])}
+    open_afresh(editor, name)
+    editor.press("All settings")
+    for number in range(len(parties)):
+        editor.type(f"Party {number + 1}", NEW_NAMES[number])
+    result = ipchain.run(ipchain.load_text(save(editor), "mine", dict(ipchain.load(name).value.beside)))
+
+    # A mark such as AURORA keeps its words.
+    pattern = "|".join(spelling for word in old_names for spelling in (word, word.capitalize()))
+    report = result.report("en").html
+    assert re.findall(rf".{{0,40}}\b(?:{pattern})\b.{{0,20}}", report) == []
+    assert result.ok
