@@ -101,7 +101,9 @@ export function withRightsRenamed(text: string, oldName: string, newName: string
   let edited = text;
   for (const id of listFilings(data).map(({ right }) => asText(right))) {
     const words = id.split("-");
-    if (!words.some((word) => oldWords.includes(word)) || get(data, ["parties", id])) continue;
+    // A party with the same id gets the new one too, so it needs a name of its own.
+    const isPartyName = get(data, ["parties", id]) !== undefined && !get(data, ["parties", id, "name"]);
+    if (isPartyName || !words.some((word) => oldWords.includes(word))) continue;
     const newId = words.map((word) => (oldWords.includes(word) ? stem : word)).join("-");
     const isTaken = listTerms(parseValues(edited)).includes(newId);
     edited = withIdReplaced(edited, id, isTaken ? freshName(edited, newId) : newId);

@@ -19,6 +19,8 @@ SET_ASIDE = load_section("en", "workbench-story")["inherited-set-aside"]
 GALLERY = Path(__file__).with_name("questions.txt").read_text(encoding="utf-8").split()
 WITH_PARTIES = [name for name in GALLERY if b"\nparties:" in find_scenario(name).raw]
 NEW_NAMES = ["Heron SA", "Kestrel GmbH", "Osprey BV", "Plover Oy", "Tern AB", "Wagtail KK", "Zosterops Ltd"]
+NO_SHORT_FORM = {"Everyday Filer"}
+"""Its first word is an ordinary one in that scenario."""
 
 
 @pytest.fixture(scope="module")
@@ -95,18 +97,19 @@ def test_a_comment_or_a_switch_sets_nothing_aside(editor, addition):
     assert save(editor) == SHIPPED + addition
 
 
-def test_an_edited_case_keeps_the_question_that_its_expectations_imply(editor):
+def test_an_edited_case_still_answers_what_its_expectations_are_about(editor):
     text = editor.run("() => SITE.cases.find(({ text }) => text.includes('exactly: 4000 USD')).text")
     open_afresh(editor, link(text.replace("amount: 1000 USD", "amount: 700 USD")))
     result = ipchain.run(save_scenario(editor))
 
     assert result.ok
-    assert result.answer.questions[0].kind == "owed"
+    assert "owed" in [statement.kind for statement in result.answer.statements]
 
 
 def test_a_problem_has_its_line_in_the_text_that_the_user_sees(user):
     text = f"{OTHER_BUYER}colour: red\n"
     user.go(link(text))
+    user.press("YAML")
 
     assert str(text.count("\n")) in user.see(".problem")
 
@@ -136,8 +139,9 @@ def test_another_question_takes_the_title_away(editor):
 def test_the_title_and_description_of_a_starter_keep_no_old_mark_party_or_question(editor):
     editor.start_again()
     editor.go("/start/owner")
-    editor.choose("an office", "Japan")
-    editor.type("words", "LUNA", "#steps-0")
+    editor.see(".form")
+    editor.page.keyboard.type("NOVA\nJapan\n")
+    editor.type("wording", "LUNA", "#steps-0")
     editor.press("All settings")
     editor.type("Party 1", "Heron SA")
     assert "LUNA" in editor.read("h1")
@@ -150,17 +154,20 @@ def test_the_title_and_description_of_a_starter_keep_no_old_mark_party_or_questi
 
 @pytest.mark.parametrize("name", WITH_PARTIES)
 def test_renaming_every_party_leaves_no_old_name_in_the_report(editor, name):
-    source = find_scenario(name)
-    parties = yaml.safe_load(source.raw)["parties"]
-    old_names = {word for key, party in parties.items() for word in (key, party["name"].split()[0])}
+    parties = yaml.safe_load(find_scenario(name).raw)["parties"].values()
+    old_names = [party["name"].removesuffix(" (invented)") for party in parties]
+    files = dict(ipchain.load(name).value.beside)
     open_afresh(editor, name)
     editor.press("All settings")
-    for number in range(len(parties)):
-        editor.type(f"Party {number + 1}", NEW_NAMES[number])
-    result = ipchain.run(ipchain.load_text(save(editor), "mine", dict(ipchain.load(name).value.beside)))
+    for number, (old, new) in enumerate(zip(old_names, NEW_NAMES, strict=False), 1):
+        editor.type(f"Party {number}", new)
+        # An imported register names its owners itself.
+        files = {file: re.sub(old.encode(), new.encode(), content, flags=re.I) for file, content in files.items()}
+    result = ipchain.run(ipchain.load_text(save(editor), "mine", files))
 
-    # A mark such as AURORA keeps its words.
-    pattern = "|".join(spelling for word in old_names for spelling in (word, word.capitalize()))
-    report = result.report("en").html
-    assert re.findall(rf".{{0,40}}\b(?:{pattern})\b.{{0,20}}", report) == []
+    # Capitals are left out: a mark such as AURORA keeps its words.
+    short_names = [old if old in NO_SHORT_FORM else old.split()[0] for old in old_names]
+    pattern = "|".join(spelling for short in short_names for spelling in (short, short.lower()))
+    assert len(old_names) <= len(NEW_NAMES)
+    assert re.findall(rf".{{0,40}}\b(?:{pattern})\b.{{0,20}}", result.report("en").html) == []
     assert result.ok

@@ -162,6 +162,7 @@ def test_an_error_stands_at_its_slot_and_undo_takes_it_back(page, user):
 @pytest.mark.broad
 def test_a_row_offers_the_detail_that_it_lacks_and_an_orphaned_expectation_is_set_aside(user):
     user.press(CABLE_CUT)
+    rewrite(user, lambda text: text.replace("id: certificate-stands-alone", "id: mine"))
     add_step(user, "Motion")
     user.choose("decision", "suspend office", NEW_STEP)
     user.choose("office concerned", "(omit)", NEW_STEP)
