@@ -162,7 +162,9 @@ def test_renaming_every_party_leaves_no_old_name_in_the_report(editor, name):
     for number, (old, new) in enumerate(zip(old_names, NEW_NAMES, strict=False), 1):
         editor.type(f"Party {number}", new)
         # An imported register names its owners itself.
-        files = {file: re.sub(old.encode(), new.encode(), content, flags=re.I) for file, content in files.items()}
+        files = {
+            file: re.sub(old.encode(), new.encode(), content, flags=re.IGNORECASE) for file, content in files.items()
+        }
     result = ipchain.run(ipchain.load_text(save(editor), "mine", files))
 
     # Capitals are left out: a mark such as AURORA keeps its words.
