@@ -44,7 +44,7 @@ interface SlotTarget {
 }
 
 interface SlotProps extends SlotTarget {
-  of: Pick<Key, "key" | "verbs" | "shape">;
+  of: Pick<Key, "key" | "verbs" | "shape"> & { required?: boolean };
 }
 
 /** The kinds of value that are shown, and may be typed, in the language of the page. */
@@ -65,9 +65,12 @@ const splitList = (text: string) => text.split(/\s*[,，、]\s*/).filter(Boolean
 
 export const slotId = (path: Path) => `slot-${path.map((key) => String(key).replace(/\W/g, "_")).join("-")}`;
 
-export function Slot(props: SlotProps) {
-  const { story, path, of, label } = props;
+export function Slot(given: SlotProps) {
+  const { story, path, of, label } = given;
   const value = get(story.data, path);
+  // A required key that nobody misses has only one possible value, such as the office of the right's filing.
+  const isImplied = of.required && value === undefined && story.problems.length === 0;
+  const props = isImplied ? { empty: say("by-default"), ...given } : given;
   const shape = findWrittenForm(of.shape, value);
   const options = listOptions(story, shape, of.verbs);
   if (options) {
@@ -92,6 +95,7 @@ export function Slot(props: SlotProps) {
   const isGroup = (item: unknown) => Array.isArray(item) && item.length > 1;
   return (
     <>
+      {isImplied && props.empty}
       {items.map((item, i) => (
         <Fragment key={i}>
           {i > 0 && (shape.of.is === "list" ? lookUp("language", "and") : lookUp("language", "comma"))}

@@ -13,9 +13,10 @@ from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
 from ipchain.scenario.settings import strip_positions
 from ipchain.tools.advice.needs.reading import NEEDS_FILE
 from tests.support.workbench.in_node import WORKBENCH, call_in_node
+from tests.support.workbench.tasks import link
 
 IMPORTS = """import { parse } from "yaml";
-import { drop, insert, parseValues, put, swap, withOfficeReplaced, withSwitchToggled } from "./text";"""
+import { drop, insert, parseValues, put, swap, withIdReplaced, withSwitchToggled } from "./text";"""
 READ_AND_REWRITE = """(pairs) => pairs.map((texts) => {
   const [values, ...others] = texts.map(parseValues);
   const rewritten = Object.entries(values).reduce((text, [key, value]) => put(text, [key], value), "x-note: new\\n");
@@ -30,7 +31,7 @@ EDIT = """(texts) => texts.map((text) => [
   insert(text, "steps", 0, { say: "Earlier", jump: "1 day" }),
   swap(text, "steps", 0, 1),
   withSwitchToggled(text, "consensus.model"),
-  withOfficeReplaced(text, "DE", "IT"),
+  withIdReplaced(text, "DE", "IT"),
 ])"""
 STORY = """\
 ipchain: 1
@@ -103,3 +104,13 @@ def test_a_starter_is_written_with_names(starter):
     text = starter.read_text(encoding="utf-8")
 
     assert translate(text, to_name) == translate(text, lambda _scope, word: word)
+
+
+def test_a_key_that_the_filing_implies_is_not_shown_as_missing(user):
+    steps = "[{register: {right: nova, kind: patent, at_office: JP, owner: Ann}}, {license: {right: nova, to: Bob}}]"
+    user.go(link(f"ipchain: 1\noffices: [JP]\nparties: [Ann, Bob]\nsteps: {steps}\n"))
+    user.answer()
+    user.run("() => document.querySelector('.fold')?.click()")
+
+    assert "…" not in user.read("#steps-1 .sentence")
+    assert "for default" in user.read("#steps-1 .sentence")
