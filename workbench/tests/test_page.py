@@ -261,7 +261,6 @@ def test_somebody_elses_text_stays_text_on_the_page_and_in_the_report(page, user
     user.go(link(text, "%3Cb%3Etheirs"))
 
     assert markup in user.answer()
-    user.press("More")
     assert markup in user.read(".question h1")
     assert page.locator("main img, main script").count() == 0
     page.frame_locator("#picture").get_by_text("<img src=x").first.wait_for(state="attached")
