@@ -161,6 +161,7 @@ def test_an_error_stands_at_its_slot_and_undo_takes_it_back(page, user):
 @pytest.mark.broad
 def test_a_row_offers_the_detail_that_it_lacks_and_an_orphaned_expectation_is_set_aside(user):
     user.press(CABLE_CUT)
+    rewrite(user, lambda text: text.replace("id: certificate-stands-alone", "id: mine"))
     add_step(user, "Motion")
     user.choose("decision", "suspend office", NEW_STEP)
     user.choose("office concerned", "(omit)", NEW_STEP)
@@ -259,7 +260,6 @@ def test_somebody_elses_text_stays_text_on_the_page_and_in_the_report(page, user
     user.go(link(text, "%3Cb%3Etheirs"))
 
     assert markup in user.answer()
-    user.press("More")
     assert markup in user.read(".question h1")
     assert page.locator("main img, main script").count() == 0
     page.frame_locator("#picture").get_by_text("<img src=x").first.wait_for(state="attached")
