@@ -112,6 +112,7 @@ addEventListener("hashchange", () => {
 addEventListener("beforeunload", (event) => {
   if (Story.listOpen().some((story) => !story.isStored)) event.preventDefault();
 });
+addEventListener("pagehide", () => screen.story?.storeIfOverwritten());
 addEventListener("keydown", onKey);
 addEventListener("dragover", (event) => event.preventDefault());
 addEventListener("drop", (event) => {

@@ -16,6 +16,7 @@ const SCENARIO = /(\.ipchain|\.needs)?\.ya?ml$/i;
 const MAPPING = /\.mapping\.ya?ml$/i;
 const OFFICE_FILE = /^([A-Z]{2})\.ya?ml$/;
 const isScenario = (name: string) => SCENARIO.test(name) && !MAPPING.test(name);
+const YAML_WORD = /[^\s"',[\]{}]+/g;
 const CERTIFICATE = /\.certificate\.txt$/i;
 
 /** The file cannot be used; the message says why. */
@@ -61,7 +62,9 @@ async function openFile(file: File, role?: Role): Promise<void> {
   if (role) return void provideFile(role, file.name, await readBytes(file, MAX_FILE_BYTES));
   const { story } = screen;
   const name = sanitiseName(file.name);
-  if (story && listScalars(story.data).includes(name)) return story.attach(name, await readBytes(file, MAX_FILE_BYTES));
+  if (story && [name, nameOwnFile(story, name)].some((known) => listScalars(story.data).includes(known))) {
+    return attachNamedFile(story, name, await readBytes(file, MAX_FILE_BYTES));
+  }
   const office = OFFICE_FILE.exec(name)?.[1];
   if (story && office && listOffices(story.data).includes(office)) {
     story.attach(name, await readBytes(file, MAX_TEXT_BYTES));
@@ -72,7 +75,20 @@ async function openFile(file: File, role?: Role): Promise<void> {
     throw new Refused(say("unknown-file", { file: file.name }));
   }
   if (!story?.data || story.isNeeds) throw new Refused(say("open-first", { file: file.name }));
-  askForHolder(story, name, await readBytes(file, MAX_FILE_BYTES));
+  askForHolder(story, nameOwnFile(story, name), await readBytes(file, MAX_FILE_BYTES));
+}
+
+/** A user's file never takes a shipped file's name: a link or a reload would silently bring back the shipped one. */
+const nameOwnFile = (story: Story, name: string) => (story.original?.files.has(name) ? `own-${name}` : name);
+
+/** Attach a file that the text names. If it replaces a shipped file, the text gets its new name. */
+function attachNamedFile(story: Story, name: string, bytes: Uint8Array): void {
+  const ownName = nameOwnFile(story, name);
+  const shipped = story.original?.files.get(name);
+  const isShipped = shipped?.length === bytes.length && shipped.every((byte, i) => byte === bytes[i]);
+  if (isShipped && !story.text.includes(ownName)) return;
+  story.attach(ownName, bytes);
+  story.edit(story.text.replace(YAML_WORD, (word) => (word === name ? ownName : word)));
 }
 
 function askForHolder(story: Story, name: string, bytes: Uint8Array): void {

@@ -26,6 +26,7 @@ export function asNoResult(error: unknown): NoResult {
 class Python {
   private started: Promise<Worker> | undefined;
   private queue: Promise<unknown> = Promise.resolve();
+  private callCount = 0;
   private abort: ((why: NoResult) => void) | undefined;
 
   /** Start Python, unless it runs. After a failure, the next call tries again. */
@@ -35,6 +36,11 @@ class Python {
       throw error instanceof NoResult ? error : new NoResult("unavailable", String(error));
     });
     return this.started;
+  }
+
+  /** True while a call waits behind another. */
+  get hasWaitingCall(): boolean {
+    return this.callCount > 1;
   }
 
   /** End the call that Python is working on. */
@@ -48,7 +54,8 @@ class Python {
     onProgress: (progress: Progress) => void = () => {},
   ): Promise<Result> {
     const result = this.queue.then(() => this.send({ name, argumentsJson: JSON.stringify(values), files }, onProgress));
-    this.queue = result.catch(() => {});
+    this.callCount++;
+    this.queue = result.catch(() => {}).then(() => this.callCount--);
     return result.then((json) => JSON.parse(json) as Result);
   }
 

@@ -13,6 +13,7 @@ import {
   type Reply,
   findCase,
   findShipped,
+  site,
   type SlotError,
 } from "./site";
 import { store, loadStored, listStoredKeys } from "./storage";
@@ -33,6 +34,8 @@ export interface Run {
   answer: Answer;
   /** The seeds that Python was asked for; missing in a prebuilt run. */
   seeds?: number;
+  /** By language, the reports of a run of all seeds. Python may forget that run, and repeating it takes minutes. */
+  reports?: Map<string, string>;
   /** By switch. They belong to the run, so that none survives an edit. */
   hints: Map<string, Hint>;
 }
@@ -234,6 +237,11 @@ export class Story {
     this.edit(this.shippedText);
   }
 
+  /** Before the tab closes: if another tab has overwritten this text, store it under a free id. */
+  storeIfOverwritten(): void {
+    if (this.isChanged && loadStored(`story:${this.id}`) !== null) this.storeText();
+  }
+
   attach(name: string, bytes: Uint8Array): void {
     this.files = new Map([...this.files, [name, bytes]]);
     this.setText(this.text, 0);
@@ -258,7 +266,8 @@ export class Story {
     }
     if (this.isAnswered && !this.isRunRequested) return this.scheduleHints();
     // A text that has its answer is run again only to get all seeds of a comparison.
-    const seeds = this.isAnswered ? ALL_SEEDS : COMPARED_SEEDS;
+    const isAllSeeds = this.isAnswered;
+    const seeds = isAllSeeds ? ALL_SEEDS : COMPARED_SEEDS;
     const { name, text, data, files, isRunRequested: isAsked } = this;
     const isCheck = this.isNeeds && !isAsked;
     this.work = "starting";
@@ -272,6 +281,7 @@ export class Story {
         (progress) => {
           if (this.work === "starting") this.beganAt = performance.now();
           this.work = progress;
+          if (isAllSeeds && this.shouldStopSeeds) python.stop();
           update();
         },
       )
@@ -284,13 +294,27 @@ export class Story {
     }
     this.isRunRequested = false;
     if (reply instanceof NoResult) this.failure = reply;
-    else if (reply.answer)
+    else if (reply.answer) {
       this.latest = this.cacheRun({ text, data, files, seeds, answer: reply.answer, hints: new Map() });
-    else if (reply.problems.length > 0) this.problems = addPaths(reply.problems, data ? text : "");
+      if (isAllSeeds) this.keepReports(this.latest);
+    } else if (reply.problems.length > 0) this.problems = addPaths(reply.problems, data ? text : "");
     else if (!isCheck) this.failure = new NoResult("too-long");
     this.pinned ??= this.latest;
     update();
     this.scheduleHints();
+  }
+
+  /** All seeds take minutes, so they give way to an edit, and to the work for another page. */
+  private get shouldStopSeeds(): boolean {
+    return !this.isRunRequested || (screen.story !== this && python.hasWaitingCall);
+  }
+
+  private keepReports(run: Run): void {
+    const reports = (run.reports = new Map<string, string>());
+    for (const language of Object.keys(site.words)) {
+      // After a failure, the report is made when it is opened.
+      this.page(run, language).then((html) => reports.set(language, html), asNoResult);
+    }
   }
 
   /** Schedule the hints that the latest run lacks, for as long as the story is on the screen and is not edited. */
@@ -369,7 +393,9 @@ export class Story {
   }
 
   /** The report of a run, as HTML. */
-  page(run: Run, language: string): Promise<string> {
+  async page(run: Run, language: string): Promise<string> {
+    const kept = run.reports?.get(language);
+    if (kept) return kept;
     return python.call<string>("page", { ...this.request(run.text, run.seeds), language }, run.files);
   }
 

@@ -30,6 +30,18 @@ ask: {metric: deadlock_rate}
 MANY_SEEDS = VOTES.replace("1-4", "1-900")
 """So many that a test always interrupts them."""
 
+COUNT_REPORT_RUNS = """() => {
+  globalThis.reportRuns = 0;
+  const { postMessage } = Worker.prototype;
+  Worker.prototype.postMessage = function (request) {
+    if (request.name === "page") {
+      Worker.prototype.postMessage = postMessage;
+      this.addEventListener("message", ({ data }) => (globalThis.reportRuns += data.is === "progress"));
+    }
+    postMessage.call(this, request);
+  };
+}"""
+
 
 def word(user, key):
     return user.run("(key) => SITE.words.en.page[key]", key)
@@ -93,3 +105,43 @@ def test_an_edit_ends_the_run_and_gets_its_own_answer(running):
     assert running.read(".comparison") != before
     assert count_seeds(running) == (1, 900)
     assert running.page.locator(".status progress").count() == 0
+
+
+def test_the_report_of_an_earlier_result_does_not_run_its_seeds_again(user):
+    open_link(user, VOTES)
+    user.press(word(user, "run-all-seeds"))
+    user.wait("() => !document.querySelector('.all-seeds')")
+    for turnout in ("100 %", "80 %"):  # Python remembers two results
+        user.type("turnout", turnout)
+        user.answer()
+    user.press("Undo")
+    user.press("Undo")
+    user.run(COUNT_REPORT_RUNS)
+    user.press("Report")
+
+    assert "--seeds 1,2,3,4" in user.page.frame_locator(".page iframe").locator(".command").text_content()
+    assert user.run("() => globalThis.reportRuns") == 0
+
+
+def test_the_seeds_go_on_until_another_scenario_has_to_run(running):
+    running.go("")
+    running.see(".front")
+    running.page.go_back()
+    done = running.wait("() => document.querySelector('.status progress')?.value")
+    running.wait("(done) => document.querySelector('.status progress')?.value > done", done)
+
+    running.go("")
+    running.see(".front")
+    open_link(running, VOTES)
+    assert count_seeds(running) == (1, 4)
+    running.go("theirs")
+    assert word(running, "stopped") in running.see(".status.wrong")
+
+
+def test_an_edit_while_python_starts_does_not_wait_for_all_seeds(running):
+    running.press(word(running, "stop"))
+    running.press(word(running, "again"))
+    running.type("turnout", "100 %")
+
+    running.see("main:not(.stale)")
+    assert count_seeds(running) == (1, 900)

@@ -12,7 +12,7 @@ import ipchain
 from ipchain.scenario.files import find_scenario
 from tests.support.paths import ROOT
 from tests.support.workbench.tasks import link
-from tests.support.workbench.users import Mouse
+from tests.support.workbench.users import IS_SETTLED, Mouse
 
 SHIPPED = find_scenario("cable-cut").raw.decode()
 SMALL = "ipchain: 1\ntitle: Small\noffices: [EM, FR, DE]\nduration: 20 s\n"
@@ -193,6 +193,27 @@ def test_the_address_gives_the_text_shown_even_to_a_receiver_with_own_edits(new_
     assert new_tab("part-of-a-mark").text() == mine
 
 
+def test_the_address_does_not_pass_off_a_shipped_register_as_the_users_own(new_browser, tmp_path):
+    shipped = ROOT / "scenarios" / "use-cases" / "office-joins.csv"
+    own = tmp_path / shipped.name
+    own.write_bytes(shipped.read_bytes().replace(b"BOREALIS", b"KESTREL"))
+    read_hash = "() => document.querySelector('.because code').textContent"
+    sender = new_browser(script="")("office-joins")
+    shipped_hash = sender.run(read_hash)
+    sender.give("Choose a file", own)
+    sender.wait(f"(hash) => ({read_hash})() !== hash", shipped_hash)
+
+    receiver = new_browser(script="")(sender.copy_address())
+    receiver.wait(IS_SETTLED)
+    assert own.name in receiver.read(".problem")
+    receiver.give("Choose a file", own)
+    receiver.see("main:not(.stale)")
+    assert receiver.run(read_hash) == sender.run(read_hash)
+
+    sender.discard()
+    assert sender.run(read_hash) == shipped_hash
+
+
 def test_in_the_moment_of_an_edit_the_address_is_no_link_to_the_earlier_text(new_tab, new_browser):
     tab = new_tab("cable-cut")
     tab.text()
@@ -261,6 +282,21 @@ def test_taking_back_an_edit_leaves_the_later_one_of_another_tab(new_tab, take_b
 
     assert first.text() == SHIPPED
     assert first.list_versions("cable-cut") == [theirs]
+
+
+@pytest.mark.parametrize("is_discarded", [False, True])
+def test_closing_a_tab_keeps_its_text_if_another_tab_has_overwritten_it(new_tab, is_discarded):
+    first = new_tab("cable-cut")
+    mine = first.append(MINE)
+    second = new_tab("cable-cut")
+    second.text()
+    second.page.locator("textarea").fill(SHIPPED + THEIRS)
+    if is_discarded:
+        second.discard()
+    first.wait("(text) => !Object.values(localStorage).includes(text)", mine)
+    first.page.goto("about:blank")
+
+    assert new_tab().list_versions("cable-cut") == ([SHIPPED] if is_discarded else [mine, SHIPPED + THEIRS])
 
 
 def test_a_new_scenario_does_not_take_a_name_that_another_tab_has_used(new_tab):
