@@ -266,7 +266,7 @@ The tiles name the territory instead of the code.
 | --- | --- |
 | effective in EM | Every target there is effective. |
 | not GB, not effective in GB | No target there is effective. |
-| only some effective in GB | Some targets there are effective, and some are not. |
+| some effective and some not in GB | Some targets there are effective, and some are not. |
 | some effective in GB (the rest unknown) | The effect of the other targets there is not known. |
 | effect unknown in QA | The effect there is not known. |
 | in 9 jurisdictions | More than six are counted, not named. |

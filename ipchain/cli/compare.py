@@ -30,6 +30,7 @@ from ipchain.report.comparison.terminal.output import (
     format_disclaimer,
     format_omissions,
     format_register_warning,
+    format_tolerated_failure,
     format_verdict,
 )
 from ipchain.report.comparison.terminal.view import ComparisonView
@@ -170,7 +171,8 @@ def _reanalyse_comparison(
         if output.verbose:
             terminal.print_blocks(format_all_results(view))
         terminal.print_blocks(format_statistics(view))
-        terminal.print_blocks((*format_disclaimer(view), *format_omissions(view), format_verdict(view, None)))
+        terminal.print_blocks((*format_disclaimer(view), *format_tolerated_failure(view)))
+        terminal.print_blocks((*format_omissions(view), format_verdict(view, None)))
     if out is not None:
         command = ["ipchain", "compare", str(folder)]
         if baseline:
@@ -179,7 +181,7 @@ def _reanalyse_comparison(
             command += ["--metrics", metrics]
         write_analysis(comparison, summary, out, shlex.join(command), force=force)
         terminal.print_blocks([Paragraph(f"  written to {out}")])
-    terminal.print_blocks(format_register_warning(summary, language))
+    terminal.print_blocks(format_register_warning(summary, language, is_quiet=output.quiet))
     if output.json:
         print_json(encode_json_file(summary))
     return find_comparison_exit_code(summary)

@@ -36,6 +36,7 @@ from ipchain.report.comparison.terminal.output import (
     format_disclaimer,
     format_omissions,
     format_register_warning,
+    format_tolerated_failure,
     format_verdict,
 )
 from ipchain.report.comparison.terminal.view import ComparisonView
@@ -114,7 +115,7 @@ def run_comparison(
         if verbose:
             draw((*format_all_results(view), *format_statistics(view)))
         draw(_format_storage_notes(comparison, saved, elapsed_us, verbose=verbose))
-        draw(format_disclaimer(view))
+        draw((*format_disclaimer(view), *format_tolerated_failure(view)))
     if not quiet or exit_code is not Exit.SUCCESS:
         draw((*format_omissions(view), format_verdict(view, saved.folder), *format_commands(view, exit_code.value)))
     printer.print_annotations(format_annotations(summary, planned.name_or_path))
@@ -124,7 +125,7 @@ def run_comparison(
         draw(HangingLine("  ", alert) for alert in alerts)
         if summary.is_under_assumed_law:
             draw([HangingLine("  ", summary.note)])
-    closing_lines = format_register_warning(summary, language)
+    closing_lines = format_register_warning(summary, language, is_quiet=quiet)
     return FinishedComparison(saved.folder, saved.outcome, exit_code, summary, junit, markdown, closing_lines, alerts)
 
 

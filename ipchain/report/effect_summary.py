@@ -16,6 +16,7 @@ from ipchain.analysis.metrics.outcomes import Transaction
 from ipchain.report.answers.figures import get_outcomes
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.sections.metric_words import OUTCOME_VERBS
+from ipchain.scenario.sections.steps import Extend
 from ipchain.sentences.clauses import answer_clause, make_literal_clause
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
@@ -88,10 +89,13 @@ def _name_ambiguous_act(run: RunFacts, transactions: Sequence[Transaction]) -> L
     """Name the assignment or licence, where the bare word "assignment" or "licence" would be ambiguous.
 
     That is so if `transactions` consist of one step, and the scenario has another step with the same verb. A further
-    request to record the same contract does not count as another step. Otherwise return None.
+    request to record the same contract does not count as another step. A validation is named too,
+    because it is no filing. Otherwise return None.
     """
     act_ids = [act_id for transaction in transactions for act_id in transaction.act_ids]
     step = run.steps.get(act_ids[0]) if len(act_ids) == 1 else None
+    if step and isinstance(step.act, Extend) and run.names.is_validation(step.act):
+        return _say("validation").localize()
     if step is None or step.verb not in ("assign", "license"):
         return None
     has_similar_step = any(

@@ -95,8 +95,8 @@ def agrees_on_places(effects, value, label):
     for words, names, remark in re.findall(PLACES, value):
         result = next((key for word, key in RESULTS_BY_WORD.items() if word in words.lower()), None)
         offices[result].update(re.findall("[A-Z]{2}", names))
-        if "only some" in words.lower():  # and the others are not
-            offices["ineffective_in"].update(re.findall("[A-Z]{2}", names))
+        if "some effective and some not" in words.lower():
+            offices["effective_in"].update(re.findall("[A-Z]{2}", names))
         if remark:
             offices["unknown_in"].update(re.findall("[A-Z]{2}", names))
     counts = [effects["transactions"]] if effects["transactions"] > 1 else []

@@ -45,7 +45,7 @@ def test_the_demo_has_the_measures_of_all_three_topics():
         ("4.4 s", wording("tile-label.downtime-of")),
         ("1", wording("tile-label.leader-changes", count=1)),
         ("9 of 9", wording("tile-label.requests-committed")),
-        ("Effective in the United Kingdom", "filing abroad"),
+        ("Effective in the United Kingdom", wording("tile-label.on-file", label="filing abroad")),
         ("Effective in the EU, not the United Kingdom", "assignment"),
         ("Effective in the EU, not the United Kingdom", "licence"),
         ("1 of 1", wording("tile-label.motions", count=1)),
@@ -79,7 +79,7 @@ SURRENDERED_MARK = BASE | {
 EFFECTS = {
     "tour": ("tour", ["Effective in the United Kingdom", *["Effective in the EU, not the United Kingdom"] * 2]),
     "several dealings": (
-        "licence-conflict", ["Effective in the EU", "Effective in the EU, only some effective in Switzerland"],
+        "licence-conflict", ["Effective in the EU", "Effective in the EU, some effective and some not in Switzerland"],
     ),
     "a refused filing": ("late-refusal", ["Effective in the EU and Russia, not the United States"]),
     "two ledgers": ("two-registers", ["Effective in Russia", "Some effective in Russia (the rest unknown)"]),

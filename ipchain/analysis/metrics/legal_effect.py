@@ -127,7 +127,8 @@ class LegalEffects:
     def _add_gap(self, report: EffectShown) -> ReportedEffect:
         gap_days = None
         if report.since:
-            gap_days = (date.fromisoformat(report.since) - date.fromisoformat(report.contract_on)).days
+            # An effect that reaches back, as that of a validation does to the grant, leaves no gap.
+            gap_days = max(0, (date.fromisoformat(report.since) - date.fromisoformat(report.contract_on)).days)
 
         due_at = self._due_at.get(report.act)
         executed_at = self._executed_at.get((report.office, report.act))

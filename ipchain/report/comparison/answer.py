@@ -674,9 +674,9 @@ class _AnswerWriter:
     def _describe_runs(self, count: int, total: int, cells: Collection[str]) -> str:
         """Say that a problem occurred in `count` of `total` runs.
 
-        Return an empty string if each of these cells has a single run, because the count would add nothing.
+        Return an empty string if it occurred in every run of these cells, because the count would add nothing.
         """
-        if all(self._cells[cell].runs == 1 for cell in cells):
+        if count == sum(self._cells[cell].runs for cell in cells):
             return ""
         return self._say("compared.in-runs", runs=describe_run_share(count, total, self._words))
 

@@ -124,11 +124,11 @@ def answer_metric_question(question: QuestionSummary, summary: ComparisonSummary
 
 
 def write_metric_clause(
-    question: QuestionSummary, summary: ComparisonSummary, words: Localizer, *, is_brief: bool = False
+    question: QuestionSummary, summary: ComparisonSummary, words: Localizer, *, named_ends: int | None = None
 ) -> str:
-    """Answer a question that has a numeric answer, as a clause. If it `is_brief`, it gives only the range."""
+    """Answer a question that has a numeric answer, as a clause. With `named_ends`, it gives only the range."""
     writer = _MetricAnswerWriter(question, summary, words)
-    return writer.write_briefly() if is_brief else writer.write()
+    return writer.write() if named_ends is None else writer.write_briefly(named_ends)
 
 
 class _MetricAnswerWriter:
@@ -164,12 +164,12 @@ class _MetricAnswerWriter:
             clause = self._describe_range(groups)
         return self._add_missing_values(clause)
 
-    def write_briefly(self) -> str:
-        """Give the range of the estimates, and name no cell."""
+    def write_briefly(self, named_ends: int) -> str:
+        """Give the range of the estimates. Name the cells at both ends (2), at the high end (1), or at neither (0)."""
         groups = [[cell] for cell in self._estimates]
         if len(set(map(self._format_estimate, groups))) == 1:
             return self.write()
-        return self._add_missing_values(self._describe_spread(groups, names_pairs=False))
+        return self._add_missing_values(self._describe_spread(groups, named_ends, names_pairs=False))
 
     def _depends_on_load(self, cells: _Cells) -> bool:
         """Return whether the metric is a throughput, and these cells were offered different loads."""
@@ -278,6 +278,10 @@ class _MetricAnswerWriter:
             phrases.append(self._say("compared.amount-where", amount=self._describe_amount(group), where=where))
         return self._say("compared.amounts", first=self._words.join_list(phrases[:-1]), last=phrases[-1])
 
+    def _describe_end(self, key: str, cells: _Cells) -> str:
+        where = self._variants.describe_cells(cells)
+        return self._say(key, amount=self._describe_amount(cells), where=where)
+
     def _describe_range(self, groups: Sequence[_Cells]) -> str:
         """Give the lowest and the highest estimate. Name their cells only if one phrase covers all ties at each end."""
         lowest, highest = self._find_extremes(groups)
@@ -294,11 +298,11 @@ class _MetricAnswerWriter:
         )
         return self._add_difference(clause, groups, has_factor=True)
 
-    def _describe_spread(self, groups: Sequence[_Cells], *, names_pairs: bool = True) -> str:
+    def _describe_spread(self, groups: Sequence[_Cells], named_ends: int = 0, *, names_pairs: bool = True) -> str:
         lowest, highest = self._find_extremes(groups)
         key = "compared.spread-mean" if self._is_averaged([*lowest, *highest]) else "compared.spread"
-        low = self._describe_amount(lowest)
-        high = self._describe_amount(highest)
+        low = self._describe_end("compared.low-end", lowest) if named_ends == 2 else self._describe_amount(lowest)
+        high = self._describe_end("compared.high-end", highest) if named_ends else self._describe_amount(highest)
         clause = self._say(key, figure=self._metric_name, low=low, high=high)
         return self._add_difference(clause, groups, has_factor=True, names_pairs=names_pairs)
 

@@ -14,7 +14,7 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.analysis.metrics.binomial import format_share_as_percent
-from ipchain.report.comparison.answer import find_register_states
+from ipchain.report.comparison.answer import find_guarantee, find_register_states
 from ipchain.report.comparison.data import ComparisonPageData, FailedRun
 from ipchain.report.comparison.option_grid import GridColumn
 from ipchain.report.comparison.overview import build_register_columns
@@ -158,7 +158,10 @@ def build_check_section(page_data: ComparisonPageData, words: Localizer) -> Iter
     if main_checks:
         yield build_table("expectations", words.say("comparison.head-observed"), main_checks)
     if intact_guarantees:
-        title = words.say("comparison.guarantees", count=len(intact_guarantees))
+        has_others = any(find_guarantee(check) for check in main_checks)
+        title = words.say(
+            "comparison.other-guarantees" if has_others else "comparison.guarantees", count=len(intact_guarantees)
+        )
         yield Details(title, (build_table("guarantees", title, intact_guarantees),), "inner")
 
     if bounds := list(_list_failure_rate_bounds(checks)):

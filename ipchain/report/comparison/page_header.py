@@ -102,16 +102,22 @@ def _localize_reply(page_data: ComparisonPageData, index: int) -> tuple[Localize
 
     def write_reply(language: Language) -> str:
         words = Localizer(language)
-        reply = _write_reply(page_data, index, words)
-        return reply if fits_headline(reply) else _write_reply(page_data, index, words, is_brief=True)
+        for named_ends in (None, 2, 1, 0):
+            reply = _write_reply(page_data, index, words, named_ends=named_ends)
+            if fits_headline(reply):
+                break
+        return reply
 
     return in_every_language(question.question.in_language), in_every_language(write_reply)
 
 
 def _write_reply(
-    page_data: ComparisonPageData, index: int, words: Localizer, *, is_brief: bool = False, is_far: bool = False
+    page_data: ComparisonPageData, index: int, words: Localizer, *, named_ends: int | None = None, is_far: bool = False
 ) -> str:
-    """Answer a question for the cells of the first table, or for their counterparts at the far end of the sweep."""
+    """Answer a question for the cells of the first table, or for their counterparts at the far end of the sweep.
+
+    With `named_ends`, the reply is only a count or a range.
+    """
     summary = page_data.summary
     question = summary.questions[index]
     if page_data.focus and is_narrowed(page_data):
@@ -120,14 +126,15 @@ def _write_reply(
         summary = namer.narrow_summary(cells)
         clause = words.say("comparison.no-value")
         if has_numeric_answer(summary.questions[index]):
-            clause = write_metric_clause(summary.questions[index], summary, words, is_brief=is_brief)
+            clause = write_metric_clause(summary.questions[index], summary, words, named_ends=named_ends)
         where = words.say("compared.with", variants=namer.describe_fixed_settings(cells[0]))
         return words.say("compared.here", where=where, what=clause)
 
-    if not is_brief:
+    if named_ends is None:
         return answer_question_over_runs(question, summary, words)
     if has_numeric_answer(question):
-        return words.say("compared.sentence", what=write_metric_clause(question, summary, words, is_brief=True))
+        clause = write_metric_clause(question, summary, words, named_ends=named_ends)
+        return words.say("compared.sentence", what=clause)
     return count_cells_by_answer(question, words)
 
 
@@ -149,7 +156,7 @@ def _build_verdict_bar(summary: ComparisonSummary, answer: ComparisonAnswer, wor
     if summary.verdict == "does-not-hold":
         return VerdictBar("failed", words.say("comparison.stamp-failed"), counts, identity)
     if summary.verdict == "holds":
-        counts = _describe_passed_checks(summary, answer, words) or counts
+        counts = _describe_passed_checks(summary, words) or counts
     if answer.register != "whole":
         label = format_argument(words.say(REGISTER_STATE_KEYS[answer.register]), "capital", words.language)
         return VerdictBar("failed", label, counts, identity)
@@ -161,14 +168,12 @@ def _build_verdict_bar(summary: ComparisonSummary, answer: ComparisonAnswer, wor
     return VerdictBar("holds", words.say("comparison.stamp-holds"), counts, identity)
 
 
-def _describe_passed_checks(summary: ComparisonSummary, answer: ComparisonAnswer, words: Localizer) -> str:
+def _describe_passed_checks(summary: ComparisonSummary, words: Localizer) -> str:
     """Say why a comparison holds. Empty if some runs failed a check that need not pass in all."""
     if suspended_count := sum(bool(cell.suspended_by) for cell in summary.cells):
         return words.say("comparison.suspended-count", count=suspended_count, total=len(summary.cells))
     if failures := describe_tolerated_failures(summary, words):
         return words.say("compared.sentence", what=failures)
-    if answer.register != "whole":
-        return words.say("comparison.allowed")
     if any(result.failed for check in summary.checks for result in check.cells):
         return ""
     return words.say("comparison.none-failed", runs=summary.runs)

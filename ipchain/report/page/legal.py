@@ -255,9 +255,10 @@ def _arrived_late(row: EffectRow) -> bool:
 def _format_gap(row: EffectRow, say: SectionLocalizer) -> str:
     if row.gap_days is None:
         return say("no-day")
+    days = max(0, row.gap_days)  # earlier releases stored negative gaps
     if row.replication_delay_us is None or not _arrived_late(row):
-        return say.number(row.gap_days)
-    return say("days-and-time", days=row.gap_days, time=say.length(row.replication_delay_us))
+        return say.number(days)
+    return say("days-and-time", days=days, time=say.length(row.replication_delay_us))
 
 
 def _explain_effect(row: EffectRow, say: SectionLocalizer) -> str:

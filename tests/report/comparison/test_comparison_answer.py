@@ -24,9 +24,7 @@ from tests.support.report.comparison_story import COMPARED, HOLDING, LIED_TO, co
 from tests.support.wording.sentences import pattern, wording
 
 EXPECTED = f"{LIED_TO}  - {{id: parts, violates: same-ledger, where: {{consensus: trusting}}}}\n"
-SPLIT = wording(
-    "compared.here", where="with consensus = trusting", what=wording("compared.split", runs=" in 2 of 2 runs")
-)
+SPLIT = wording("compared.here", where="with consensus = trusting", what=wording("compared.split", runs=""))
 SPLIT_WITH_CAVEAT = f"{SPLIT} {wording('compared.few-seeds', runs=2)}"
 OF_CONSENSUS = wording("compared.instead-of", after="consensus = qqpbft", before="consensus = qqraft").capitalize()
 METRIC_NAME = wording("word-figure.messages_per_final")
@@ -130,7 +128,7 @@ def test_cells_that_differ_on_two_axes_are_compared_by_both_and_one_cell_with_no
 
 @pytest.mark.broad
 def test_a_failed_expectation_comes_before_any_difference():
-    said = "With consensus = qqraft, the expectation “qqraftonly” failed in all 8 runs."
+    said = "With consensus = qqraft, the expectation “qqraftonly” failed."
     answer = shown(COMPARED).summary.answer
     assert said in english(answer.sentences)
     assert answer.table.headings[-1].en == wording("compared.head-expectations")
@@ -188,8 +186,11 @@ def test_the_split_is_first_and_last_on_the_terminal_and_in_every_file(tmp_path,
     (tmp_path / "lies.ipchain.yaml").write_text(EXPECTED)
     run = "run --jobs 1 lies.ipchain.yaml"
     assert f"trusting {wording('ledger-outcome.forks')} wary {wording('ledger-outcome.works')}" in print_command(run)
-    for command in (run, f"{run} -q", "compare runs/lies"):
-        assert print_command(command).endswith(SPLIT)
+    assert print_command(f"{run} -q").endswith(f"SPLIT lies: {SPLIT}")
+    for output in map(print_command, (run, "compare runs/lies")):
+        assert output.count(SPLIT) == output.count("SPLIT") == 1
+        assert f"SPLIT {wording('comparison.allowed')}" in output
+        assert f"VIOLATED {wording('comparison-view.as-expected', subject='parts')}" in output
     assert f"{SPLIT} lies: not tested: protocol-rules, liveness SPLIT 1 of 2" in print_command(f"{run} healthy")
     folder = tmp_path / "runs/lies"
     assert json.loads((folder / "summary.json").read_bytes())["answer"]["sentences"][0]["en"] == SPLIT
@@ -268,7 +269,7 @@ load: [{register: {kind: trade-mark}, rate: 0.5 / s}]
 def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "quorum.ipchain.yaml").write_text(LOSES_QUORUM)
-    said = f"With faults = majority, {wording('compared.stood-still', runs=' in 2 of 2 runs')}."
+    said = f"With faults = majority, {wording('compared.stood-still', runs='')}."
 
     assert main(["run", "quorum.ipchain.yaml", "--jobs", "1"]) == 0
     lines = capsys.readouterr().out.splitlines()
@@ -298,7 +299,7 @@ def test_only_the_troubled_cell_is_named():
         real, cells=cells, axes=axes, checks=(), metrics=(), axis_effects=(), baseline="a+c"
     )
 
-    stall = wording("compared.stood-still", runs=" in 2 of 2 runs")
+    stall = wording("compared.stood-still", runs="")
     sentence = wording("compared.here", where="with links = a and faults = c", what=stall)
     assert build_comparison_answer(summary).sentences[0].en == sentence
 

@@ -40,7 +40,8 @@ def test_the_sheet_and_the_page_say_so_too():
     page = unescape(html(text=LIED_TO).decode())
     first_screen = page.partition('<div id="details"')[0]
     assert first_screen.count(f"</b>{wording('comparison.register-split')}<") == 1  # in the one cell
-    assert pattern("comparison.only-optional").search(first_screen)
+    assert wording("comparison.allowed").capitalize() in first_screen
+    assert pattern("comparison.other-guarantees").search(page)
 
 
 @pytest.mark.broad

@@ -96,8 +96,10 @@ def test_the_top_counts_the_failures_that_the_checks_list(name, language):
     assert bool(pattern("comparison.required-failed", language).search(finding)) == (summary.verdict == "does-not-hold")
     if failed and summary.verdict == "holds":
         counts = wording("comparison.only-optional", language, count=len(failed))
+        if summary.answer.register != "whole":
+            counts = wording("comparison.allowed", language)
         assert wording("comparison.optional-failed", language, count=len(failed)) in finding
-        assert counts in sheet.header.verdict.counts
+        assert counts in sheet.header.verdict.counts.lower()
         assert counts in print_comparison(gather(name), language=language)[-1]
 
 
@@ -115,6 +117,18 @@ def test_a_long_answer_on_a_metric_gives_way_to_its_range(name):
     (headline,) = list_answers(name, "en")
 
     assert re.findall(r"\d+(?:\.\d+)?", headline)[:2] == sorted(means, key=float)
+
+
+@both_languages
+def test_a_range_names_its_high_end_if_that_fits(language):
+    label = "a protocol that goes on working although one of the offices is dishonest"
+    page_data = shown(
+        STORIES["wordy-reply"].replace(label, "qqwary").replace("part in it", "part in it" + " at all" * 5)
+    )
+    (headline,) = build_comparison_sheet(page_data, language).header.answer
+
+    assert "qqwary" in headline
+    assert "trusts" not in headline
 
 
 @pytest.mark.broad

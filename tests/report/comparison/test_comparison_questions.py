@@ -158,7 +158,7 @@ def test_a_split_comes_before_the_question_and_a_failed_check_after_its_answer()
     text = LIED_TO.replace("below: 30 s", "below: 1 ms") + "ask: {always: same-ledger}\n"
     split, question, answer, failed = said(text)
 
-    assert wording("compared.split", runs=" in 2 of 2 runs") in split
+    assert wording("compared.split", runs="") in split
     assert question == shown(text).summary.questions[0].question.en
     wary, trusting = (wording("compared.with", variants=f"consensus = {name}") for name in ("wary", "trusting"))
     assert answer == wording(

@@ -63,9 +63,10 @@ def test_what_breaks_each_protocol_follows_from_its_quorum(scenario, seeds, tmp_
     output = capsys.readouterr().out
     rows = [line.split()[-5:] for line in output.splitlines()]
     assert [[words[word] for word in row] for row in rows if row and set(row) <= words.keys()] == TEXTBOOK
-    closing_line = " ".join(output.rpartition("SPLIT")[2].split())
-    assert pattern("compared.split").search(closing_line)
-    assert len(closing_line.split()) <= 1 + 30  # the scenario's name, and a headline
+    before_verdict, _ = output.split("SPLIT")
+    headline = before_verdict.strip().splitlines()[-1]
+    assert pattern("compared.split").search(headline)
+    assert len(headline.split()) <= 30
 
     report = tmp_path / "runs/what-breaks-it/report.html"
     table = re.search(r'<table[^>]* id="ledger-outcomes".*?</table>', report.read_text("utf-8"), re.DOTALL)[0]

@@ -75,3 +75,26 @@ def test_long_lines_and_long_tables_are_not_left_in_a_scrolling_box(browser, tmp
 
         assert len(on_screen) == 2
         assert reading.page.evaluate(CLIPPED_BOXES) == []
+
+
+def test_a_section_that_is_not_printed_leaves_no_heading(browser, fork):
+    with Reading(browser, fork, viewport=PAPER) as reading:
+        reading.page.emulate_media(media="print")
+
+        assert not reading.page.locator("#glossary-heading").is_visible()
+        reading.page.evaluate("document.querySelector('#glossary details').open = true")
+        assert reading.page.locator("#glossary-heading").is_visible()
+
+
+def test_a_heading_stays_with_the_first_of_its_rows(browser, tmp_path):
+    path = tmp_path / "rows.html"
+    rows = "<dl class='rows'>" + "<div><dt><code>ROW</code></dt><dd>text</dd></div>" * 7 + "</dl>"
+    sheets = "".join(
+        f"<div class='body' style='break-before: page'><div style='height: {height}px'></div><h3>HEAD</h3>{rows}</div>"
+        for height in range(940, 1010, 2)
+    )
+    path.write_text(f"<!doctype html><style>{(ASSETS / 'page.css').read_text('utf-8')}</style>{sheets}", "utf-8")
+    with Reading(browser, path) as reading:
+        paper = printed(reading.page, tmp_path / "rows.pdf")
+
+    assert paper.sheets_with("HEAD") == paper.sheets_with("HEADROW") == 35

@@ -223,4 +223,4 @@ compare: {axes: {network: [wide, thin]}, seeds: 1-2, metrics: [time_to_final]}
     file.write_text(BURST + LIMIT + variants)
     headline = ipchain.compare(file, jobs=1).answer.sentences[-1].en
     assert "thin" in headline
-    assert "(1 Mbit/s) was saturated in 2 of 2 runs" in headline
+    assert "(1 Mbit/s) was saturated, for" in headline

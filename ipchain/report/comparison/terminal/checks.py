@@ -151,8 +151,12 @@ def _format_check(
     example = examples.get(check.id, {}).get(results[0].cell)
     label = "VIOLATED" if is_expected_violation else VERDICT_LABELS[verdict]
     tone = _VIOLATION_TONE if is_expected_violation else VERDICT_TONES[verdict]
-    subject = StyledText(_describe_subject(check, example.values if example else None, view), "strong")
-    yield SpreadLine(HangingLine(format_label(label, tone), subject), _locate_check(check, path, view))
+    subject = _describe_subject(check, example.values if example else None, view)
+    if is_expected_violation:
+        subject = words.say("comparison-view.as-expected", subject=subject)
+    yield SpreadLine(
+        HangingLine(format_label(label, tone), StyledText(subject, "strong")), _locate_check(check, path, view)
+    )
 
     values = [LabelledValue("options", words.say("comparison-view.label-options"), _list_options(view, results))]
     values += _list_run_quota(check, view)

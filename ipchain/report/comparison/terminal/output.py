@@ -189,10 +189,19 @@ def format_commands(view: ComparisonView, exit_code: int) -> Iterator[Block]:
         yield format_command(_english("failed-run"), view.page_data.failed_runs[0].command)
 
 
-def format_register_warning(summary: ComparisonSummary, language: Language = ENGLISH) -> tuple[Block, ...]:
-    """Return a last warning line if the register failed in some run, because the exit code may still be 0."""
+def format_tolerated_failure(view: ComparisonView) -> Iterator[Block]:
+    """Yield where the register failed, if that is the word of the verdict line that follows."""
+    answer = build_comparison_answer(view.summary)
+    if view.summary.verdict == "holds" and answer.register != "whole":
+        yield HangingLine("  ", StyledText(view.words.localize(answer.sentences[0]), "strong"))
+
+
+def format_register_warning(
+    summary: ComparisonSummary, language: Language = ENGLISH, *, is_quiet: bool = True
+) -> tuple[Block, ...]:
+    """Return a last warning line if the register failed in some run, unless the verdict line has said so."""
     answer = build_comparison_answer(summary)
-    if answer.register == "whole":
+    if answer.register == "whole" or (summary.verdict == "holds" and not is_quiet):
         return ()
     text = f"{summary.made_from.scenario}: {answer.sentences[0].in_language(language)}"
     return (HangingLine(format_label(answer.register.upper(), "bad"), text),)
