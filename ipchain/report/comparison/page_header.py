@@ -102,11 +102,11 @@ def _localize_reply(page_data: ComparisonPageData, index: int) -> tuple[Localize
 
     def write_reply(language: Language) -> str:
         words = Localizer(language)
-        for named_ends in (None, 2, 1, 0):
+        for named_ends in (None, 2, 1):
             reply = _write_reply(page_data, index, words, named_ends=named_ends)
             if fits_headline(reply):
-                break
-        return reply
+                return reply
+        return _write_reply(page_data, index, words, named_ends=0)
 
     return in_every_language(question.question.in_language), in_every_language(write_reply)
 

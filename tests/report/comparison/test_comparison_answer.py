@@ -177,7 +177,7 @@ def test_without_guarantees_a_whole_register_is_not_claimed():
 
 
 @pytest.mark.broad
-def test_the_split_is_first_and_last_on_the_terminal_and_in_every_file(tmp_path, monkeypatch, capsys):
+def test_the_split_is_said_once_on_the_terminal_and_in_every_file(tmp_path, monkeypatch, capsys):
     def print_command(command):
         assert main(command.split()) == 0
         return " ".join(capsys.readouterr().out.split())
@@ -191,7 +191,9 @@ def test_the_split_is_first_and_last_on_the_terminal_and_in_every_file(tmp_path,
         assert output.count(SPLIT) == output.count("SPLIT") == 1
         assert f"SPLIT {wording('comparison.allowed')}" in output
         assert f"VIOLATED {wording('comparison-view.as-expected', subject='parts')}" in output
-    assert f"{SPLIT} lies: not tested: protocol-rules, liveness SPLIT 1 of 2" in print_command(f"{run} healthy")
+    batch = print_command(f"{run} healthy")
+    assert batch.count(SPLIT) == 1
+    assert "lies: not tested: protocol-rules, liveness SPLIT 1 of 2" in batch
     folder = tmp_path / "runs/lies"
     assert json.loads((folder / "summary.json").read_bytes())["answer"]["sentences"][0]["en"] == SPLIT
     assert SPLIT in (folder / "summary.md").read_text().splitlines()[2]
@@ -273,7 +275,8 @@ def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(t
 
     assert main(["run", "quorum.ipchain.yaml", "--jobs", "1"]) == 0
     lines = capsys.readouterr().out.splitlines()
-    assert (said in lines[-1], lines[-1].split()[0]) == (True, "STALLED")
+    assert [line.strip() for line in lines if said in line] == [said]
+    assert lines[-2].split()[0] == "STALLED"
     verdicts = dict(line.split() for line in lines if re.fullmatch(r" +\w+ +[a-z]+", line))
     outcomes = {"minority": "works", "majority": "stalls", "passing": "recovers"}
     assert verdicts == {cell: wording(f"ledger-outcome.{outcome}") for cell, outcome in outcomes.items()}
