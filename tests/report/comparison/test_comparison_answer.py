@@ -284,7 +284,7 @@ def test_a_cell_that_loses_its_quorum_for_good_is_stalled_also_when_read_again(t
     assert json.loads((tmp_path / "runs/quorum/summary.json").read_text())["answer"]["register"] == "stalled"
 
     main(["compare", "runs/quorum"])
-    assert said in capsys.readouterr().out.splitlines()[-1]
+    assert capsys.readouterr().out.count(said) == 1
 
 
 @pytest.mark.slow

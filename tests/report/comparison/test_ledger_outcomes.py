@@ -63,9 +63,8 @@ def test_what_breaks_each_protocol_follows_from_its_quorum(scenario, seeds, tmp_
     output = capsys.readouterr().out
     rows = [line.split()[-5:] for line in output.splitlines()]
     assert [[words[word] for word in row] for row in rows if row and set(row) <= words.keys()] == TEXTBOOK
-    before_verdict, _ = output.split("SPLIT")
-    headline = before_verdict.strip().splitlines()[-1]
-    assert pattern("compared.split").search(headline)
+    assert output.count("\n  SPLIT ") == 1
+    (headline,) = filter(pattern("compared.split").search, output.rpartition("\n\n")[2].splitlines())
     assert len(headline.split()) <= 30
 
     report = tmp_path / "runs/what-breaks-it/report.html"
