@@ -77,11 +77,12 @@ def test_long_lines_and_long_tables_are_not_left_in_a_scrolling_box(browser, tmp
         assert reading.page.evaluate(CLIPPED_BOXES) == []
 
 
-def test_a_section_that_is_not_printed_leaves_no_heading(browser, fork):
+def test_a_closed_section_is_printed_only_if_its_heading_has_a_finding(browser, fork):
     with Reading(browser, fork, viewport=PAPER) as reading:
         reading.page.emulate_media(media="print")
 
         assert not reading.page.locator("#glossary-heading").is_visible()
+        assert reading.page.locator("#latency-heading").is_visible()
         reading.page.evaluate("document.querySelector('#glossary details').open = true")
         assert reading.page.locator("#glossary-heading").is_visible()
 
