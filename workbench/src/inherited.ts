@@ -1,22 +1,48 @@
 // An edited scenario is the user's own: it is run and saved without what it has only inherited from a shipped one.
 // That is derived from the text alone, so it holds under any name, after a reload, and for a link or a file.
-import { isTitleOutdated, listIds, listOldNames, listReplacedNames, mentions, withoutOutdatedLabels } from "./prose";
+import {
+  isTitleOutdated,
+  listIds,
+  listOldNames,
+  listReplacedNames,
+  mentions,
+  withoutOutdatedLabels,
+  withoutOutdatedOptionLabels,
+} from "./prose";
 import { site } from "./site";
 import { drop, parseValues, put } from "./text";
-import { asList, asMapping, asText, entries, isSame, type Mapping, type Path, type Value } from "./values";
+import {
+  asList,
+  asMapping,
+  asText,
+  entries,
+  isMapping,
+  isSame,
+  listScalars,
+  type Mapping,
+  type Path,
+  type Value,
+} from "./values";
 import { say } from "./words";
 
 export interface OwnScenario {
   text: string;
   data: Mapping | null;
+  /** True if the text has expectations that are set aside, and no others. */
+  hasOnlyInherited?: boolean;
 }
 
-/** A text stems from a shipped one if it has its title, or this share of its lines. */
+/** A text stems from a shipped one if it has its title or its description, or this share of its lines. */
 const MIN_SHARED_LINES = 0.5;
 /** An expectation with no other keys only names an invariant, which holds for every scenario. */
 const INVARIANT_KEYS = ["id", "always", "workstream", "why", "say"];
 
-const listLines = (text: string) => text.split("\n").flatMap((line) => line.trim() || []);
+/** Lines that say nothing about a text's origin, such as `steps:`. */
+const COMMON_LINE = /^(ipchain: 1|\w+:( [|>]-?)?)$/;
+/** The first line of a description, unless it is so short that anyone might write it. */
+const DESCRIPTION_LINE = /^description: [|>]-?\n +(.{30,})/m;
+
+const listLines = (text: string) => text.split("\n").flatMap((line) => line.trim().replace(COMMON_LINE, "") || []);
 
 /** The shipped scenario, worked case or starter that is most like the text, if the text stems from it. */
 function findOrigin(text: string): Mapping | null {
@@ -28,19 +54,35 @@ function findOrigin(text: string): Mapping | null {
     // Lines with a starter's placeholders always differ.
     const candidateLines = listLines(candidate).filter((line) => !/\$[a-z]/.test(line));
     const shared = candidateLines.filter((line) => lines.has(line));
-    const score = shared.length / candidateLines.length + Number(shared.some((line) => line.startsWith("title:")));
+    const description = DESCRIPTION_LINE.exec(candidate)?.[1];
+    const hasItsProse = shared.some((line) => line.startsWith("title:") || line === description);
+    const score = shared.length / candidateLines.length + Number(hasItsProse);
     if (score > bestScore) [origin, bestScore] = [candidate, score];
   }
   return parseValues(origin);
 }
 
-/** The paths of the origin's expectations. An id in one may have been replaced throughout the scenario. */
+/** The index of the step that stems from `old`, or -1. Without an id, that is the most similar step with its verb. */
+function findSuccessor(old: Mapping, steps: Mapping[]): number {
+  if (old.id) return steps.findIndex(({ id }) => id === old.id);
+  const verb = Object.keys(old).find((key) => isMapping(old[key])) ?? "";
+  const values = listScalars({ ...old, expect: undefined });
+  const scores = steps.map((step) =>
+    step[verb] ? values.filter((value) => listScalars(step).includes(value)).length : 0,
+  );
+  return scores.indexOf(Math.max(1, ...scores));
+}
+
+/** The paths of the origin's expectations. An id in one may have been replaced by a new one. */
 function findInheritedExpectations(origin: Mapping, data: Mapping): Path[] {
   const formerIds = listIds(origin).filter((id) => !listIds(data).includes(id));
+  const newIds = listIds(data).filter((id) => !listIds(origin).includes(id));
+  const mask = (value: string, ids: string[]) => value.replace(/^[^/]+/, (id) => (ids.includes(id) ? "*" : id));
   const matches = (old: Value | undefined, current: Value | undefined): boolean => {
-    if (typeof old !== "object" || typeof current !== "object") {
-      return old === current || formerIds.includes(asText(old).split("/")[0] ?? "");
+    if (typeof old === "string" && typeof current === "string") {
+      return old === current || mask(old, formerIds) === mask(current, newIds);
     }
+    if (typeof old !== "object" || typeof current !== "object") return false;
     const listParts = (value: Value) =>
       Object.entries(value).flatMap(([key, part]) => (["say", "why"].includes(key) ? [] : [key, part as Value]));
     const [oldParts, parts] = [listParts(old), listParts(current)];
@@ -51,8 +93,9 @@ function findInheritedExpectations(origin: Mapping, data: Mapping): Path[] {
   const listed = asList(data.expect).flatMap((expectation, i) =>
     !isInvariant(expectation) && asList(origin.expect).some((old) => matches(old, expectation)) ? [["expect", i]] : [],
   );
-  const inSteps = entries(data, "steps").flatMap(({ id, expect }, i) =>
-    expect && entries(origin, "steps").some((old) => old.id === id && old.expect === expect)
+  const steps = entries(data, "steps");
+  const inSteps = steps.flatMap(({ expect }, i) =>
+    expect && entries(origin, "steps").some((old) => isSame(old.expect, expect) && findSuccessor(old, steps) === i)
       ? [["steps", i, "expect"]]
       : [],
   );
@@ -69,7 +112,7 @@ export function deriveOwnScenario(text: string): OwnScenario {
   }
 
   const names = [...listOldNames(origin, data), ...listReplacedNames(origin, data)];
-  let own = withoutOutdatedLabels(text, origin, names);
+  let own = withoutOutdatedOptionLabels(withoutOutdatedLabels(text, origin, names), origin);
   if (data.title === origin.title && isTitleOutdated(origin, data)) own = drop(own, ["title"]);
 
   const inherited = findInheritedExpectations(origin, data);
@@ -84,5 +127,6 @@ export function deriveOwnScenario(text: string): OwnScenario {
   const note = inherited.length > 0 ? say("inherited-set-aside") : "";
   const description = `${note} ${isOutdated ? "" : written}`.trim();
   if (note || isOutdated) own = description ? put(own, ["description"], description) : drop(own, ["description"]);
-  return { text: own, data: parseValues(own) };
+  const total = asList(data.expect).length + entries(data, "steps").filter(({ expect }) => expect).length;
+  return { text: own, data: parseValues(own), hasOnlyInherited: total > 0 && inherited.length === total };
 }

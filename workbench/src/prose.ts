@@ -70,10 +70,19 @@ function isQuestionChanged(before: Mapping, after: Mapping): boolean {
   return kind !== oldKind || (!isSame(subject, oldSubject) && !isRenamedRight(oldSubject));
 }
 
+/** True if the title has a quantity, such as "1,000 USD", that the steps, the faults and the question have lost. */
+function hasOldQuantity(before: Mapping, after: Mapping): boolean {
+  const listValues = ({ steps, faults, ask }: Mapping) => listTerms([steps, faults, ask]);
+  const quantities = asText(after.title).match(/\d[\d,.]* [\p{L}%]+/gu) ?? [];
+  return quantities
+    .map((quantity) => quantity.replaceAll(",", ""))
+    .some((quantity) => listValues(before).includes(quantity) && !listValues(after).includes(quantity));
+}
+
 /** True if the title names what was changed or asks the former question. */
 export function isTitleOutdated(before: Mapping, after: Mapping): boolean {
   const names = [...listOldNames(before, after), ...listReplacedNames(before, after)];
-  return mentions(asText(after.title), names) || isQuestionChanged(before, after);
+  return mentions(asText(after.title), names) || hasOldQuantity(before, after) || isQuestionChanged(before, after);
 }
 
 /** Drop each label and reason of `before` that has one of the names, and each label whose event was changed. */
@@ -88,6 +97,21 @@ export function withoutOutdatedLabels(text: string, before: Mapping, names: stri
         return sources.length > 0 && (isRowChanged || mentions(asText(row[key]), names)) ? [[list, i, key]] : [];
       }),
     ),
+  );
+  return paths.reduce((edited, path) => drop(edited, path), text);
+}
+
+/** Drop each label that `before` gives a compared option, if the option was changed or the label has an old name. */
+export function withoutOutdatedOptionLabels(text: string, before: Mapping): string {
+  const after = parseValues(text) ?? {};
+  const paths = Object.entries(asMapping(get(before, ["compare", "labels"]))).flatMap(([axis, labels]) =>
+    Object.entries(asMapping(labels)).flatMap(([option, label]) => {
+      const path = ["compare", "labels", axis, option];
+      const variant = ["variants", axis, option];
+      const isOutdated =
+        !isSame(get(before, variant), get(after, variant)) || mentions(asText(label), listOldNames(before, after));
+      return isOutdated && get(after, path) === label ? [path] : [];
+    }),
   );
   return paths.reduce((edited, path) => drop(edited, path), text);
 }

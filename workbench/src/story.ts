@@ -1,5 +1,5 @@
 // One open scenario. Its text is the only state: all else is Python's result for that text, or for an earlier one.
-import { deriveOwnScenario } from "./inherited";
+import { deriveOwnScenario, type OwnScenario } from "./inherited";
 import { ALL_SEEDS, COMPARED_SEEDS, RUN_TIMEOUT_S, MAX_TEXT_BYTES, formatSize } from "./limits";
 import { fromBase64 } from "./link";
 import { asNoResult, type Files, NoResult, type Progress, python, hintPython } from "./python";
@@ -87,8 +87,6 @@ export class Story {
   text = "";
   /** The text as values; null if it cannot be shown as sentences. */
   data: Mapping | null = null;
-  /** What is run and saved. */
-  own = deriveOwnScenario("");
   files: Files = new Map();
   /** The shipped question's run, the latest one, and the one from which changes are counted. */
   readonly original: Run | null = null;
@@ -110,6 +108,7 @@ export class Story {
 
   /** What this tab last read or wrote under the id. Any other text there comes from another tab. */
   private storedText: string | null = null;
+  private derived: { text: string; language: string; own: OwnScenario } | undefined;
   private typedAt = -Infinity;
   private beganAt = 0;
   private timer = 0;
@@ -125,7 +124,6 @@ export class Story {
       this.files = new Map(Object.entries(question.files).map(([file, base64]) => [file, fromBase64(base64)]));
       this.text = question.text;
       this.data = parseValues(this.text);
-      this.own = deriveOwnScenario(this.text);
       this.original = {
         text: this.text,
         data: this.data,
@@ -174,6 +172,14 @@ export class Story {
   static findStoredTitle = (id: string) => asText(parseValues(findOwnText(id) ?? "")?.title) || id;
 
   static exists = (id: string) => Boolean(findOwnText(id) || findShippedText(nameOf(id)));
+
+  /** What is run and saved. Its description is in the language of the page. */
+  get own(): OwnScenario {
+    if (this.derived?.text !== this.text || this.derived.language !== screen.language) {
+      this.derived = { text: this.text, language: screen.language, own: deriveOwnScenario(this.text) };
+    }
+    return this.derived.own;
+  }
 
   get isTyping(): boolean {
     return performance.now() - this.typedAt < BURST_MS;
@@ -408,7 +414,6 @@ export class Story {
   private setText(text: string, delayMs: number): void {
     this.text = text;
     this.data = parseValues(text);
-    this.own = deriveOwnScenario(text);
     this.problems = [];
     this.failure = this.hintFailure = null;
     this.isRunRequested = false;

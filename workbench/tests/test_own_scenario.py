@@ -173,3 +173,77 @@ def test_renaming_every_party_leaves_no_old_name_in_the_report(editor, name):
     assert len(old_names) <= len(NEW_NAMES)
     assert re.findall(rf".{{0,40}}\b(?:{pattern})\b.{{0,20}}", result.report("en").html) == []
     assert result.ok
+
+
+def find_case(user, words):
+    return user.run("(words) => SITE.cases.find(({ text }) => text.includes(words)).text", words)
+
+
+def test_an_expectation_about_another_party_decides_although_the_former_one_is_gone(editor):
+    text = SHIPPED.replace("owner: borealis", "owner: carpathia").replace("borealis", "heron")
+    open_afresh(editor, link(text))
+
+    assert [expectation.id for expectation in save_scenario(editor).value.expect] == [
+        "one-owner",
+        "the-end-of-the-story",
+    ]
+
+
+def test_an_expectation_that_the_user_writes_into_a_step_without_an_id_decides(editor):
+    text = editor.run(r"() => SITE.cases.find(({ text }) => /^  - \{at: .*expect: committed\}/m.test(text)).text")
+    open_afresh(editor, link(text.replace("  - {at: ", "  - {expect: committed, at: ", 1)))
+    steps = yaml.safe_load(save(editor))["steps"]
+
+    assert [step for step in steps if "expect" in step] == steps[:1]
+
+
+def test_a_scenario_that_only_resembles_a_case_keeps_its_expectations(editor):
+    case = find_case(editor, "gap_days: {EM: 10, CN: 184}")
+    mine = re.sub(r"(?s)title:.*?offices:", "title: Mine\ndescription: |\n  For a client.\noffices:", case, count=1)
+    mine = mine.replace("nova", "luna")
+    open_afresh(editor, link(mine))
+
+    assert save(editor) == mine
+
+
+def test_a_case_with_another_title_and_mark_is_still_known_by_its_description(editor):
+    case = find_case(editor, "owner_in_law: Damson}\n  - legal_effect: {of: resale, in: [DE]}")
+    text = re.sub("title:.*", "title: Mine", case, count=1).replace("nova", "luna").replace("Damson", "Heron")
+    open_afresh(editor, link(text))
+
+    assert SET_ASIDE in editor.read(".description")
+
+
+def test_the_page_counts_no_expectation_of_an_edited_case(user):
+    user.go(link(find_case(user, "exactly: 4000 USD").replace("amount: 1000 USD", "amount: 700 USD")))
+    user.answer()
+
+    assert SET_ASIDE in user.read(".description")
+    assert not user.read(".expectations")
+
+
+def test_the_note_follows_the_language(editor):
+    open_afresh(editor, link(OTHER_BUYER))
+    editor.press("中文")
+    description = editor.see(".description")
+    editor.press("English")
+
+    assert load_section("zh", "workbench-story")["inherited-set-aside"] in description
+
+
+def test_a_compared_rule_that_was_changed_loses_its_label(editor):
+    text = find_scenario("a-third-stays-away").raw.decode()
+    open_afresh(editor, link(text.replace("{quota: 100 %", "{quota: 80 %")))
+    saved = save(editor)
+
+    assert "unanimity of all offices" not in saved
+    assert "one office deciding alone" in saved
+    assert ipchain.load_text(saved)
+
+
+def test_a_title_keeps_no_amount_that_was_changed(editor):
+    text = find_case(editor, "exactly: 4000 USD")
+    open_afresh(editor, link(text.replace("amount: 1000 USD", "amount: 700 USD")))
+
+    assert "1,000 USD" in ipchain.load_text(text).title
+    assert "1,000 USD" not in editor.read("h1") + save(editor)
