@@ -247,3 +247,12 @@ def test_a_title_keeps_no_amount_that_was_changed(editor):
 
     assert "1,000 USD" in ipchain.load_text(text).title
     assert "1,000 USD" not in editor.read("h1") + save(editor)
+
+
+def test_an_edited_comparison_with_labels_gets_its_answer(user):
+    text = find_scenario("a-third-stays-away").raw.decode()
+    user.go(link(text.replace("{quota: 100 %", "{quota: 80 %")))
+    user.answer()
+
+    assert "one office deciding alone" in user.read(".comparison")
+    assert SET_ASIDE in user.read(".description")

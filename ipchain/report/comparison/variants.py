@@ -9,9 +9,9 @@ axis and its name.
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from typing import Final
+from unicodedata import east_asian_width
 
 from ipchain.report.comparison.summary import ComparisonSummary
-from ipchain.report.document.terminal import count_columns
 from ipchain.report.page.words import Localizer
 from ipchain.sentences.catalogue import find_template
 from ipchain.sentences.sentence import format_argument
@@ -117,7 +117,7 @@ class VariantNamer:
 
     def are_only_counted(self, cells: Collection[str], among: Collection[str] = ()) -> bool:
         """Return whether the description of these cells is too long for a headline."""
-        return len(cells) != 1 and count_columns(self.describe_cells(cells, among)) > _MAX_BRIEF_LENGTH
+        return len(cells) != 1 and _measure_width(self.describe_cells(cells, among)) > _MAX_BRIEF_LENGTH
 
     def describe_further_cells(self, cells: Collection[str], described_cells: Collection[str]) -> str:
         """Describe `cells` in a sentence that has already named `described_cells`.
@@ -158,7 +158,7 @@ class VariantNamer:
             return False
         selection = self._find_minimal_selection(list(cells), self._variants_by_cell)
         is_truncated = any(len(variants) > _MAX_LISTED_NAMES + 1 for variants in selection.values())
-        return not is_truncated and count_columns(self._describe_selection(selection)) <= _MAX_BRIEF_LENGTH
+        return not is_truncated and _measure_width(self._describe_selection(selection)) <= _MAX_BRIEF_LENGTH
 
     def have_simple_name(self, cells: Collection[str]) -> bool:
         """Return whether these cells have a short name that cannot be misread.
@@ -283,3 +283,8 @@ class VariantNamer:
             all(variant_by_axis[axis] in variants for axis, variants in selection.items())
             for variant_by_axis in combinations
         )
+
+
+def _measure_width(text: str) -> int:
+    """Count a Chinese character twice. `count_columns` needs rich, which the workbench does not have."""
+    return sum(2 if east_asian_width(character) in "WF" else 1 for character in text)
