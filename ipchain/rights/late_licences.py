@@ -50,7 +50,7 @@ def _is_lost(act: License, office: OfficeId, signed_on: date, case: RuleContext,
     part = right.find_part(office, today)
     if part is None:
         family = walk_family(case.named_right, case.ledger.right)
-        if case.slice is not None and has_ended_since(act, office, family, case):
+        if case.is_slice and has_ended_since(act, office, family, case):
             return True
         return office not in right.remote_offices and _was_recorded_for(office, act, signed_on, case, right)
 

@@ -71,7 +71,7 @@ def _is_frozen(case: RuleContext, right: Right) -> bool:
 def _build_present_chain(case: RuleContext, right: Right) -> RecordedChain:
     acts = case.ledger.list_lineage_dealings(right.id)
     chain = build_chains(right, acts)[-1]
-    if _changed_hands_before(acts, right, has_one_title=case.kept_offices is None):
+    if _changed_hands_before(acts, right, has_one_title=case.has_one_title):
         chain.filing = None
     return chain
 

@@ -48,7 +48,7 @@ def _resolve_code(code: OfficeId, act: License, case: RuleContext, right: Right)
 
 def _resolve_in_other_divisions(state: OfficeId, case: RuleContext, right: Right) -> set[OfficeId]:
     """Resolve a state that this division does not reach. In an own register, each slice has the whole territory."""
-    if case.slice is None or case.kept_offices is None:
+    if not case.is_slice or case.has_one_title:
         return {state}
     family = list_family(right, case.ledger.right)
     live_offices = {office for member in family for office in _collect_live_offices(case, member)}
