@@ -63,7 +63,7 @@ def _is_lost(act: License, office: OfficeId, signed_on: date, case: RuleContext,
             return _was_recorded_for(office, act, signed_on, case, right)
         if end := right.without_retroactivity().find_end_at(office, today, goods):
             end_days.append(end.day)
-        elif has_no_classes and case.law.has(clauses.RESOLVED_SCOPE):
+        elif has_no_classes and case.law.has(clauses.LAST_CLASS):
             end_days.append(right.without_retroactivity().find_loss_of_goods(part, goods or right.nice_classes, today))
     if not end_days:
         return False

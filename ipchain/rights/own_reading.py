@@ -274,7 +274,7 @@ class _Reader:
         entries = [entry for entry in self._entries if not entry.refusal and not isinstance(entry.action, Correct)]
         own_entries = [entry for entry in entries if entry.contract_key in keys]
         is_in_chain = any(entry.owners for entry in own_entries)  # a sale without owners was read, but not entered
-        if not is_in_chain and self._profile.has(clauses.RESOLVED_SCOPE):
+        if not is_in_chain and self._profile.has(clauses.CORRECTION_BY_CONTRACT):
             # A register may have come to the same owners by another contract between the same parties.
             equal_sales = (entry for entry in entries if any(_has_same_parties(entry, source) for source in sources))
             own_entries = [sale for sale in equal_sales if sale.owners] or own_entries
@@ -282,7 +282,7 @@ class _Reader:
             return act
         entry = own_entries[-1]
         # One `record` may have entered several sales.
-        contract = entry.contract if self._profile.has(clauses.RESOLVED_SCOPE) else ""
+        contract = entry.contract if self._profile.has(clauses.CORRECTION_BY_CONTRACT) else ""
         own_correction = replace(correction, entry=entry.entry.hex())
         return replace(act, register=entry.register, action=own_correction, contract=contract)
 

@@ -69,7 +69,7 @@ def add_law_of_each_register(
         if name:
             registers = ledger.copy_with(reading.rights, reading.acts)
         else:
-            own_right = right.seen_from(profile.office) if profile.has(clauses.RESOLVED_SCOPE) else right
+            own_right = right.seen_from(profile.office) if profile.has(clauses.INSOLVENCY_IN_OWN_REGISTER) else right
             registers = ledger.copy_with({right.id: own_right}, ())
         local_views.append(
             registers.add_law_to_view(dataclasses.replace(view, right=name or right.id, statuses=(status,)), day)

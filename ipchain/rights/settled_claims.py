@@ -28,7 +28,7 @@ def limit_settled_claims(
     """Yield, by reference, the limit of each claim to the title that was settled for another party."""
     sales = [deal for segment in segments for deal in segment.deals if deal.verb == "assign"]
     claims = [sale for sale in sales if not sale.is_entered]
-    if not claims or not profile.has(clauses.RESOLVED_SCOPE):
+    if not claims or not profile.has(clauses.SETTLED_CLAIM):
         return
 
     settlements = list(_list_settlements(right, acts, segments, profile))

@@ -53,7 +53,7 @@ def judge_transformation(
     else:
         return Refused("nothing-to-transform")
 
-    if case.law.has(clauses.RESOLVED_SCOPE):
+    if case.law.has(clauses.TRANSFORMATION_FROM_FIRST_END):
         cancellations = _limit_to_registration(cancellations, earlier_right.find_cessation(case.today))
     # A class that the basic mark lost earlier was never designated.
     cancellations = {nice_class: day for nice_class, day in cancellations.items() if day >= designated_on}

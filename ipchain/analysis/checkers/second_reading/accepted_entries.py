@@ -45,6 +45,7 @@ from ipchain.analysis.checkers.second_reading.territory import (
     guess_covered_offices,
 )
 from ipchain.rights import actions as acts
+from ipchain.rights.clauses import CONFIRMED_END
 
 
 def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
@@ -114,7 +115,7 @@ def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
         event.status_after in LIVE_STATES or case.state_before in LIVE_STATES or isinstance(act, acts.Answer)
     )
     part = record.parts.get(case.office)
-    if part and isinstance(act, acts.Decide) and case.book.resolves_scope:
+    if part and isinstance(act, acts.Decide) and case.book.has_clause_now(CONFIRMED_END):
         updates_state |= part.is_revoked
     if part and event.status_after and updates_state:
         if case.state_before in LIVE_STATES and event.status_after not in LIVE_STATES and not case.is_signed_by_court:

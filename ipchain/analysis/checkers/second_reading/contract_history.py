@@ -21,6 +21,7 @@ from ipchain.analysis.checkers.second_reading.contract_records import (
 from ipchain.analysis.checkers.second_reading.holders import is_name_change, is_owner_correction, list_divisions
 from ipchain.analysis.checkers.second_reading.record import EntryContext, RecordBook, RightState
 from ipchain.rights import actions as acts
+from ipchain.rights.clauses import SIGNING_DAY
 from ipchain.rights.contract_terms import Recordal, digest_terms
 from ipchain.rights.record_items import DealingItem, RecordItem
 
@@ -196,7 +197,7 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
 
 def _find_refused_request(case: EntryContext) -> RefusedGrant | None:
     """Find `Contract.refused_request` at the contract's first entry."""
-    if case.stated_signing_day or not case.book.resolves_scope:
+    if case.stated_signing_day or not case.book.has_clause_now(SIGNING_DAY):
         return None
     first_request = (case.reading.refiled_grant or case).first_request
     grants = list_refused_requests(get_contract_name(case), {first_request}, case.record, case.book)

@@ -42,7 +42,7 @@ from ipchain.analysis.checkers.second_reading.shares import Owners, are_same_own
 from ipchain.analysis.checkers.second_reading.territory import find_covered_offices, find_unsold_classes
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.actions import Assign, Discharge, EndLicence, License, Pay, Pledge, Record
-from ipchain.rights.clauses import ROYALTY_BY_CONTRACT
+from ipchain.rights.clauses import ROYALTY_BY_CONTRACT, SALE_BACK
 from ipchain.rights.contract_terms import digest_terms
 from ipchain.rights.legal_profile import Term
 
@@ -269,7 +269,7 @@ def _was_sold_back(act: Assign, contract: Contract, case: EntryContext) -> bool:
     for record in records:
         acquirers: set[str] = set()
         for sale in get_history(record).sales:
-            is_too_late = case.book.resolves_scope and sale.contract_day != contract.stated_day
+            is_too_late = case.book.has_clause_now(SALE_BACK) and sale.contract_day != contract.stated_day
             if sale.is_split_off or (is_too_late and sale.assignee == act.assignor):
                 continue
             if sale.entry == contract.key or sale.assignor in acquirers:

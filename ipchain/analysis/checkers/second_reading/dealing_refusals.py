@@ -37,6 +37,7 @@ from ipchain.foundation.names import OfficeId
 from ipchain.rights import actions as acts
 from ipchain.rights.clauses import (
     LICENCE_ENDS_WITH_RIGHT,
+    NAMED_PLEDGES,
     RECORDAL_PERIOD,
     SEPARATE_FREEZES,
     SUCCESSION_WITHOUT_CONSENT,
@@ -385,7 +386,7 @@ def check_pledge(act: acts.Pledge, case: EntryContext) -> Reasons:
     yield from _check_recordal_period("pledge", case)
     # Where an application cannot be pledged, a pledge from before the grant does not stand in the way of a later one.
     is_repeated = _is_already_entered(case, "pledge", holder=act.to, debtor=act.by, goods=act.part_of)
-    if case.identity.contract and case.book.resolves_scope:
+    if case.identity.contract and case.book.has_clause_now(NAMED_PLEDGES):
         return  # two names are two pledges
     may_be_cured = case.get_fact("application.pledge") not in {None, "allowed"}
     yield "already-entered", None if is_repeated and may_be_cured else is_repeated

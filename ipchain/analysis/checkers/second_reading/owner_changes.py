@@ -16,6 +16,7 @@ from ipchain.analysis.checkers.second_reading.record import LIVE_STATES, WIPO, E
 from ipchain.analysis.checkers.second_reading.shares import Owners, find_owners_after_sale, sum_shares_by_party
 from ipchain.foundation.names import OfficeId
 from ipchain.rights.actions import Assign, Decide, License, Pledge
+from ipchain.rights.clauses import SIGNING_DAY
 
 Grant = Assign | License | Pledge
 
@@ -54,7 +55,7 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
     for change in equal_changes if identity.first_reference else ():
         if identity.first_reference in change.first_references:
             return change
-    if case.stated_signing_day and case.book.resolves_scope:
+    if case.stated_signing_day and case.book.has_clause_now(SIGNING_DAY):
         for change in sorted(equal_changes, key=lambda change: change.number):
             if _repeats_refiled_change(act, change, case):
                 return change
@@ -86,7 +87,7 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
 
 def _find_change_dated_elsewhere(act: Assign, changes: Sequence[OwnerChange], case: EntryContext) -> OwnerChange | None:
     """Find the change that one register has entered with this request's terms, and another with its day."""
-    if not case.book.resolves_scope:
+    if not case.book.has_clause_now(SIGNING_DAY):
         return None
     day = case.stated_signing_day
     terms = list_terms(act)
