@@ -124,7 +124,7 @@ def test_tiles_terminal_and_summary_say_alike_where_each_dealing_is_effective(ca
         for tile in tiles:
             value = replace_places_by_codes(tile.value.in_language(language), language)
             label = replace_places_by_codes(tile.label.in_language(language), language)
-            subject = re.split(" [(]|\N{FULLWIDTH LEFT PARENTHESIS}", label)[0]
+            subject = re.split("[(\N{FULLWIDTH LEFT PARENTHESIS}]", label)[0]
             statement = rf"{re.escape(subject)}\W*{re.escape(value)}"
             assert re.search(statement, terminal)
             summary_line = replace_places_by_codes(line.in_language(language), language)
