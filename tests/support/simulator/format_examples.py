@@ -205,7 +205,7 @@ dated_by: {{model: receipt}}
 faults:
   - {{id: stop, at: 1 s, for: 1 s, crash: {{office: EM, when: before-persist}}}}
   - {{at: 1 s, for: 1 s, busy: {{office: EM, each: 1 ms}}}}
-  - {{at: 3 s, for: 1 s, pause: GB}}
+  - {{at: 3 s, for: 1 s, pause: {{office: GB}}}}
   - {{at: 1 s, for: 1 s, partition: {{from: EM, to: [GB]}}}}
   - {{at: 2 s, for: 1 s, partition: {{bridge: GB}}}}
   - {{at: 3 s, for: 1 s, partition: {{ring: yes}}}}
