@@ -21,9 +21,8 @@ from typing import Final, Literal, get_args
 
 from msgspec import Struct
 
-from ipchain.foundation.names import Micros, OfficeId
+from ipchain.foundation.names import OfficeId
 from ipchain.foundation.structs import replaceable
-from ipchain.governance.constitution import Constitution, DecisionKind, build_electorate
 from ipchain.governance.electorate import Chamber, Electorate
 from ipchain.governance.errors import IneligibleVoters, UnknownKeyword
 
@@ -73,17 +72,11 @@ class Tally(Struct, frozen=True):
     decisive_ballots: tuple[CounterfactualBallot, ...]
 
 
-def tally(constitution: Constitution, kind: DecisionKind, ballots: Ballots, proposed_at: Micros = 0) -> Tally:
-    """Count the ballots on a decision of this kind, as if the vote closed now.
-
-    `proposed_at` (>= 0, microseconds of ledger time) matters under a rotating chair only.
-    Raises BallotsOfOthers for ballots of offices without a vote, NoSuchKind for an unknown choice.
-    """
-    return tally_ballots(build_electorate(constitution, kind, proposed_at), ballots)
-
-
 def tally_ballots(electorate: Electorate, ballots: Ballots) -> Tally:
-    """Count the ballots of a given electorate. Raise like `tally`."""
+    """Count the ballots, as if the vote closed now.
+
+    Raises IneligibleVoters for ballots of offices without a vote, UnknownKeyword for an unknown choice.
+    """
     entitled = electorate.eligible_voters
     not_entitled = tuple(sorted(set(ballots) - set(entitled)))
     if not_entitled:

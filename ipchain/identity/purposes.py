@@ -43,14 +43,12 @@ ROLE_OF_PURPOSE: Final[Mapping[str, KeyRole]] = MappingProxyType(
 )
 """The purposes for which an office signs while it is running, each with the role of the key that signs."""
 
+# Purposes about keys themselves. The key that signs is named beside the signature, and may have any role.
 PUBLIC_KEYS_PURPOSE: Final = "public-keys"
 """Each key signs the office's public-key file, as proof of possession."""
 
 ROTATE_PURPOSE: Final = "rotate-key"
 REVOKE_PURPOSE: Final = "revoke-key"
-
-KEY_MANAGEMENT_PURPOSES: Final = frozenset({PUBLIC_KEYS_PURPOSE, ROTATE_PURPOSE, REVOKE_PURPOSE})
-"""Purposes about keys themselves. The key that signs is named beside the signature, and may have any role."""
 
 
 def get_key_role(purpose: str) -> KeyRole:

@@ -14,7 +14,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.foundation.names import OfficeId
-from ipchain.interop.record import FieldKey, OfficeRecord, build_specimen
+from ipchain.interop.record import FieldKey, build_specimen
 from ipchain.interop.record_form import STATUS, CommonModel, build_office_form
 from ipchain.interop.round_trip import ExchangeSide, RoundTrip, build_exchange_side, measure_round_trip, sum_round_trips
 from ipchain.interop.status import (
@@ -92,7 +92,7 @@ def measure_pair(sender: ExchangePartner, receiver: ExchangePartner, model: Comm
 
 
 def _measure_specimens(sender: ExchangePartner, receiver: ExchangePartner, model: CommonModel) -> Iterator[RoundTrip]:
-    """Measure the round trips of `build_specimens`. They differ only in the status, so the rest is converted once."""
+    """Measure the round trip of one record per state. Only the status differs, so the rest is converted once."""
     states = sender.list_states()
     if not states:
         return
@@ -156,8 +156,3 @@ def anonymise_partner(original: ExchangePartner) -> ExchangePartner:
     codes = replace(original.side.codes, office=no_office)
     side = replace(original.side, form=form, codes=codes)
     return ExchangePartner(no_office, original.life_cycle, replace(original.sourced_codes, office=no_office), side)
-
-
-def build_specimens(sender: ExchangePartner) -> list[OfficeRecord]:
-    """Build one record of the office for each state of its life cycle."""
-    return [build_specimen(sender.side.form, state) for state in sender.list_states()]

@@ -415,11 +415,6 @@ class AsyncOfficeHost:
         self._deferred_outputs.clear()
 
     @property
-    def is_stopped(self) -> bool:
-        """True after a stop or a failure."""
-        return self._is_stopped
-
-    @property
     def is_idle(self) -> bool:
         """True when no local input, record or output is pending."""
         return not (self._local_inputs or self._unwritten_records or self._is_writing or self._deferred_outputs)

@@ -55,10 +55,10 @@ OTHER_RUNS_FOLDER: Final = "another folder with --runs DIR"
 """The default for what an error message suggests choosing instead."""
 
 
-def prepare_runs_folder(runs: Path, alternative: str = OTHER_RUNS_FOLDER) -> None:
+def prepare_runs_folder(runs: Path) -> None:
     """Create the folder of all runs and test that it is writable, so that a ComputerError comes before any run."""
     probe = runs / f".ipchain-{os.getpid()}.probe"
-    with translate_os_errors(runs, alternative):
+    with translate_os_errors(runs, OTHER_RUNS_FOLDER):
         runs.mkdir(parents=True, exist_ok=True)
         try:
             probe.write_bytes(b"ipchain")

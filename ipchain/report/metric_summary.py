@@ -28,11 +28,6 @@ class Measured(Struct, frozen=True, kw_only=True):
     until_us: Annotated[int | None, Meta(description="the start of the idle tail that it excludes; else null")] = None
 
     @property
-    def is_from_plugin(self) -> bool:
-        """Whether a plugin defines this metric, perhaps under the name of a built-in one."""
-        return ":" in self.source
-
-    @property
     def printed_name(self) -> str:
         """The name under which people read this metric."""
         return self.term or restore_metric_term(self.name, self.source)

@@ -13,12 +13,10 @@ import msgspec
 from ipchain.analysis.metrics.requests import RequestTimeline
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.foundation.trace import Requested
-from ipchain.report.data.stored import restore_facts
 from ipchain.report.figure_columns import move_new_metrics_last, sort_metric_columns
 from ipchain.report.office_tables import build_offices_table, build_series_table
 from ipchain.report.register_tables import REGISTER_TABLE_BUILDERS
 from ipchain.report.request_counts import LOWER_BOUNDS_COLUMN, REQUEST_COLUMNS, list_request_values
-from ipchain.report.run_folder import SavedRun
 from ipchain.report.summary import Summary, mentions_assumed_law
 from ipchain.report.tables import Column, Table, Value, mark_assumed_law, merge_ledger_tables
 from ipchain.rights.receipt import name_outcome
@@ -149,13 +147,8 @@ _CHECK_COLUMNS = (
 )
 
 
-def build_saved_run_tables(saved_run: SavedRun) -> tuple[Table, ...]:
-    """Build all tables of a stored run, in the documented order. Without events, only `runs` and `expectations`."""
-    return build_run_tables(saved_run.summary, restore_facts(saved_run))
-
-
 def build_run_tables(summary: Summary, run: RunFacts | None) -> tuple[Table, ...]:
-    """Build all tables of a run from its summary and facts. `run` is None if the events were not kept."""
+    """Build all tables of a run, in the documented order. `run` is None if the events were not kept."""
     tables = _build_unmarked_tables(summary, run)
     return tuple(map(mark_assumed_law, tables)) if mentions_assumed_law(summary.note) else tables
 

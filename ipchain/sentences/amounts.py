@@ -6,7 +6,6 @@ show the same digits.
 
 import re
 from fractions import Fraction
-from math import ceil
 from typing import Final, Literal
 
 from msgspec import Struct
@@ -103,14 +102,14 @@ def format_as_percentage(value: Fraction) -> str:
     return f"{_format_decimal(hundredths, 100)} %"
 
 
-def format_rounded_percentage(value: Fraction, *, up: bool = False) -> str:
-    """Format a share as a percentage, rounded to two decimals: `66.67 %`. Round an upper bound `up`.
+def format_rounded_percentage(value: Fraction) -> str:
+    """Format a share as a percentage, rounded to two decimals: `66.67 %`.
 
     Only a share of exactly 0 or 1 is shown as 0 % or 100 %.
     """
-    hundredths = ceil(value * 10_000) if up else round(value * 10_000)
+    hundredths = round(value * 10_000)
     if 0 < value < 1:
-        hundredths = max(1, hundredths if up else min(hundredths, 9_999))
+        hundredths = max(1, min(hundredths, 9_999))
     return f"{_format_decimal(hundredths, 100)} %"
 
 

@@ -112,13 +112,6 @@ def _unescape(text: str) -> str:
     return msgspec.json.decode(f'"{text}"', type=str) if "\\" in text else text
 
 
-def load_catalogue(language: Language) -> Mapping[str, str]:
-    """Load all templates of a language by `section.key`, without fallback to English."""
-    return {
-        f"{name}.{key}": text for name in _read_sections(language) for key, text in load_section(language, name).items()
-    }
-
-
 def read_language_text(parent: Traversable, language: Language, suffix: str) -> str:
     """Read the files in a language's folder below `parent`, then its single file. Empty if it has neither."""
     folder = parent / language

@@ -15,8 +15,9 @@ from ipchain.api import export
 from ipchain.api.errors import DoesNotHold, NoSuchName
 from ipchain.api.table import Table
 from ipchain.errors import UsageError
+from ipchain.report.data.stored import restore_facts
 from ipchain.report.run_folder import read_run
-from ipchain.report.run_tables import build_saved_run_tables
+from ipchain.report.run_tables import build_run_tables
 from ipchain.scenario.sections.metric_words import METRICS
 from ipchain.simulator import runner
 from tests.support.api.shared_runs import SMALL, played, small
@@ -297,7 +298,10 @@ def test_a_notebook_gets_the_page_as_it_is_in_a_frame_without_scripts(tmp_path):
 )
 def test_tables_are_those_that_export_writes_from_the_folder(split, name):
     r, folder = split
-    (written,) = [table for table in build_saved_run_tables(read_run(folder)) if table.name == name]
+    saved_run = read_run(folder)
+    (written,) = [
+        table for table in build_run_tables(saved_run.summary, restore_facts(saved_run)) if table.name == name
+    ]
 
     assert Table(written) == (export.table(r, name) if name == "rights" else getattr(r, name))
 

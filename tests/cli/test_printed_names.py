@@ -15,11 +15,11 @@ from ipchain.report.data.stored_names import name_stored_checks
 from ipchain.report.markdown import format_run_markdown
 from ipchain.report.summary import Summary
 from ipchain.scenario.reading.translation import respell_override
-from ipchain.sentences.catalogue import LANGUAGES, load_catalogue, load_section
+from ipchain.sentences.catalogue import LANGUAGES, load_section
 from ipchain.sentences.localized import in_every_language
 from tests.support.cli.commands import ipchain as run_command
 from tests.support.cli.commands import write
-from tests.support.wording.sentences import mentions, pattern, wording
+from tests.support.wording.sentences import load_catalogue, mentions, pattern, wording
 
 UNAMBIGUOUS_IDS = {term.id for term in TERMS if re.search("[_-]", term.id)} - {term.name for term in TERMS}
 FORMER_WORDS = (*UNAMBIGUOUS_IDS, "consensus.model", "DOES NOT HOLD", "NOT HELD")

@@ -19,14 +19,7 @@ from ipchain.governance.constitution import (
 from ipchain.governance.electorate import Chamber, Electorate, Rule, assign_one_vote_each, votes
 from ipchain.governance.errors import IneligibleVoters, UnknownKeyword
 from ipchain.governance.game import build_voting_game
-from ipchain.governance.tally import (
-    CHOICES,
-    CounterfactualBallot,
-    decide_outcome,
-    find_certain_outcome,
-    tally,
-    tally_ballots,
-)
+from ipchain.governance.tally import CHOICES, CounterfactualBallot, decide_outcome, find_certain_outcome, tally_ballots
 from tests.support.governance.planting import planted
 from tests.support.governance.small_games import offices
 
@@ -40,6 +33,10 @@ WEIGHTED = Constitution(
 )
 
 # ---- seven offices vote on suspending one -------------------------------------------------------
+
+
+def tally(constitution, kind, ballots, proposed_at=0):
+    return tally_ballots(build_electorate(constitution, kind, proposed_at), ballots)
 
 
 def test_four_of_seven_are_not_two_thirds():
@@ -257,7 +254,10 @@ def test_all_votes_are_accounted_for(data):
 
 def sample_outcomes(module):
     cases = [(EQUAL, BALLOTS), (OF_CAST, BALLOTS), (WEIGHTED, BALLOTS), (EQUAL, dict.fromkeys(SEVEN[:5], "yes"))]
-    return [module.tally(constitution, "suspend-office", ballots).outcome for constitution, ballots in cases]
+    return [
+        module.tally_ballots(build_electorate(constitution, "suspend-office"), ballots).outcome
+        for constitution, ballots in cases
+    ]
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,14 @@ import pytest
 from ipchain.errors import InvariantViolation
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier
 from ipchain.identity.office_signer import MembersVerifier, OfficeSigner, PublicKeys
-from ipchain.identity.purposes import KEY_MANAGEMENT_PURPOSES, ROLE_OF_PURPOSE, KeyRole, get_key_role
+from ipchain.identity.purposes import (
+    PUBLIC_KEYS_PURPOSE,
+    REVOKE_PURPOSE,
+    ROLE_OF_PURPOSE,
+    ROTATE_PURPOSE,
+    KeyRole,
+    get_key_role,
+)
 from ipchain.identity.secret import Secret
 from tests.support.identity.signed_purposes import purposes_in_the_tree
 
@@ -55,7 +62,7 @@ def test_every_purpose_that_is_signed_anywhere_has_its_key():
     found = purposes_in_the_tree()
 
     assert len(found) >= 4
-    assert found == {*ROLE_OF_PURPOSE, *KEY_MANAGEMENT_PURPOSES}
+    assert found == {*ROLE_OF_PURPOSE, PUBLIC_KEYS_PURPOSE, ROTATE_PURPOSE, REVOKE_PURPOSE}
 
 
 def test_a_planted_purpose_is_found():

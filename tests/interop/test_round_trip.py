@@ -8,7 +8,7 @@ import pytest
 from msgspec import structs
 
 from ipchain.foundation.names import Digest
-from ipchain.interop.office_pairs import build_partner, build_specimens, measure_all_pairs
+from ipchain.interop.office_pairs import build_partner, measure_all_pairs
 from ipchain.interop.record import FieldKey, OfficeRecord, build_record, build_specimen
 from ipchain.interop.record_form import RULES, FieldSupport, build_office_form
 from ipchain.interop.round_trip import (
@@ -31,6 +31,7 @@ from ipchain.rights.title import ShareToken, Title, build_sole_title
 from ipchain.rights.view import EntryAt
 from ipchain.scenario.data.offices import load_profile
 from ipchain.scenario.data.standards import load_standards
+from tests.support.interop.specimens import build_specimens
 
 STANDARDS = load_standards()
 MODEL, TABLE = STANDARDS.model, STANDARDS.table

@@ -166,7 +166,7 @@ def test_a_failed_sync_silences_an_office_for_good():
     harness = played(scene)
     assert harness.outside == []
     assert [str(error) for error in harness.failures] == ["no"]
-    assert harness.host.is_stopped
+    assert harness.host._is_stopped
     assert harness.office.took == [(0, "start")]
 
 

@@ -17,14 +17,15 @@ from ipchain.rights.legal_profile import Confidence, Effect, Fact, Kind, LegalPr
 from ipchain.scenario.data.offices import (
     INVENTED_CODES,
     LANGUAGES,
+    _parse_office_file,
     build_invented_profile,
     index_office_names,
     list_offices_with_file,
     load_profile,
-    read_profile,
 )
 from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.loader import parse
+from ipchain.scenario.yaml.tree import read_tree
 from tests.support.requirements import require
 
 FOLDER = find_shipped_folder("nodes") / "offices"
@@ -43,6 +44,10 @@ SEATS = [
     ("MX", "Mexico City", 19.43, -99.13), ("NO", "Oslo", 59.91, 10.75), ("PL", "Warsaw", 52.23, 21.01),
     ("RU", "Moscow", 55.75, 37.62), ("SG", "Singapore", 1.35, 103.82), ("US", "Alexandria", 38.8, -77.05),
 ]  # fmt: skip
+
+
+def read_profile(raw, name):
+    return _parse_office_file(read_tree(raw, name))
 
 
 def facts_in(value):

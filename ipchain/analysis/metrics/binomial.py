@@ -65,13 +65,6 @@ def compute_bounds(
     return BinomialBounds(count, low, high, sides, confidence)
 
 
-def compute_upper_tail(happened: int, runs: int, share: Fraction) -> Fraction:
-    """Compute the exact binomial probability of at least this count, with probability `share` per run."""
-    success_weight = share.numerator
-    failure_weight = share.denominator - share.numerator
-    return Fraction(_sum_upper_tail(happened, runs, success_weight, failure_weight), share.denominator**runs)
-
-
 def _compute_lower_bound(count: BinomialCount, alpha: Fraction) -> Fraction:
     """Find the greatest multiple of 2**-32 at which this count or more has a probability of at most `alpha`."""
     if not count.occurrences:

@@ -62,13 +62,7 @@ class Statistic:
     is_scaled_by_size: bool
 
 
-def _find_median(values: Sequence[int]) -> int:
-    """Find the median by nearest rank, as `ipchain.analysis.metrics.statistics.median` does."""
-    return sorted(values)[(len(values) - 1) // 2]
-
-
 MEAN: Final = Statistic("mean", sum, is_scaled_by_size=True)
-MEDIAN: Final = Statistic("median", _find_median, is_scaled_by_size=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,30 +91,6 @@ class Estimate:
     interval: Interval | NoAnswer
 
 
-def compute_estimate(
-    values: Sequence[Number],
-    stream: RandomStream,
-    statistic: Statistic = MEAN,
-    *,
-    method: Method = "BCa",
-    widened: bool = True,
-    confidence: Fraction = CONFIDENCE,
-    resamples: int = RESAMPLES,
-) -> Estimate:
-    """Estimate the statistic and its interval from one value per run. 0 < confidence < 1, resamples >= 1.
-
-    `widened` corrects for small samples (`compute_percentile_levels`), so that thirty runs reach the nominal coverage
-    (docs/project/decisions.md, 10). Below `count_bootstrap_runs`, a mean gets Student's t interval whatever the
-    `method`, and another statistic gets none. Nor is there an interval for fewer than three runs, for runs with equal
-    values, or for an estimate that the method cannot place among its resamples.
-    Raises InvariantViolation for more than 65,536 runs.
-    """
-    _check_arguments(len(values), confidence, resamples)
-    integers, scale = scale_to_integers(values)
-    scores = score_resamples(integers, stream, statistic, resamples) if _can_resample(integers, confidence) else ()
-    return _build_estimate(integers, scale, statistic, scores, method, widened=widened, confidence=confidence)
-
-
 def estimate_means(
     samples: Sequence[Sequence[Number]],
     stream: RandomStream,
@@ -130,10 +100,13 @@ def estimate_means(
     confidence: Fraction = CONFIDENCE,
     resamples: int = RESAMPLES,
 ) -> tuple[Estimate, ...]:
-    """Estimate the means of several metrics of the same runs.
+    """Estimate the means of several metrics of the same runs, with intervals. 0 < confidence < 1, resamples >= 1.
 
-    Each result equals that of `compute_estimate` with a fresh stream of this name. Raises InvariantViolation if the
-    samples differ in size, and where `compute_estimate` does.
+    `widened` corrects for small samples (`compute_percentile_levels`), so that thirty runs reach the nominal coverage
+    (docs/project/decisions.md, 10). Below `count_bootstrap_runs`, a mean gets Student's t interval whatever the
+    `method`. There is no interval for fewer than three runs, for runs with equal values, or for an estimate that the
+    method cannot place among its resamples.
+    Raises InvariantViolation if the samples differ in size, or have more than 65,536 runs.
     """
     sizes = {len(values) for values in samples}
     invariant(len(sizes) <= 1, "samples-of-the-same-runs", sizes=sorted(sizes))
@@ -229,11 +202,6 @@ def clip_interval(estimate: Estimate, minimum: int | None, maximum: int | None) 
     return replace(estimate, interval=interval)
 
 
-def score_resamples(values: Sequence[int], stream: RandomStream, statistic: Statistic, resamples: int) -> list[int]:
-    """Return the scores of this many resamples, in ascending order."""
-    return sorted(map(statistic.score, _draw_resamples(values, stream, resamples)))
-
-
 def _draw_resamples(values: Sequence[int], stream: RandomStream, resamples: int) -> Iterator[list[int]]:
     """Draw resamples of the same size, uniformly and with replacement."""
     size = len(values)
@@ -251,7 +219,7 @@ def _draw_resamples(values: Sequence[int], stream: RandomStream, resamples: int)
 
 
 def _resample_together(samples: Sequence[Sequence[int]], stream: RandomStream, resamples: int) -> Iterator[list[int]]:
-    """Yield for each sample what `score_resamples` gives for its mean, using the same draws for all of them.
+    """Yield for each sample the sums of its resamples in ascending order, using the same draws for all of them.
 
     The values of one run are packed into one long integer, each in a field wide enough for its total. So one addition
     adds all metrics.

@@ -19,12 +19,8 @@ from typing import Final
 
 from ipchain.analysis.metrics.bootstrap import (
     CONFIDENCE,
-    MEAN,
-    RESAMPLES,
     STUDENT_T,
     Estimate,
-    Method,
-    compute_estimate,
     count_runs_needed,
 )
 from ipchain.analysis.metrics.statistics import NoAnswer, Number, Why, scale_to_integers, to_fractions
@@ -67,27 +63,6 @@ class Comparison:
     pairs: Pairs
     difference: Estimate
     test: SignFlip | None
-
-
-def compare_paired(
-    cell: Mapping[int, Number],
-    baseline: Mapping[int, Number],
-    stream: RandomStream,
-    *,
-    method: Method = "BCa",
-    widened: bool = True,
-    confidence: Fraction = CONFIDENCE,
-    resamples: int = RESAMPLES,
-) -> Comparison:
-    """Estimate the mean paired difference between two cells, with its confidence interval and significance test.
-
-    Both map a seed to the run's value. The interval draws from the stream first, then the test, if it must.
-    """
-    paired = pair_by_seed(cell, baseline)
-    difference = compute_estimate(
-        paired.differences, stream, MEAN, method=method, widened=widened, confidence=confidence, resamples=resamples
-    )
-    return build_comparison(paired, difference, stream, confidence)
 
 
 def build_comparison(

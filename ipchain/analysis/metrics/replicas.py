@@ -15,7 +15,6 @@ from bisect import bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
-from operator import itemgetter
 from typing import Final
 
 from msgspec import Struct, field
@@ -41,9 +40,6 @@ _NO_SOURCE: Final = OfficeId("")
 
 StatusKey = tuple[str, OfficeId]
 """A right and the register in which it has the status."""
-
-Ramp = tuple[Micros, Micros]
-"""A period in which an age grew with time, from the first value to the second."""
 
 
 class Divergence(Struct, frozen=True):
@@ -131,16 +127,6 @@ def measure_staleness(
         all_deltas.update(deltas)
     overall_p95 = _compute_percentile(all_deltas, 95)
     return Staleness(overall_p95, {reader: value for reader, value in by_reader.items() if value is not None})
-
-
-def compute_ramp_percentile(ramps: Sequence[Ramp], per_cent: int) -> Fraction | None:
-    """Compute exactly the smallest age that was not exceeded for `per_cent` of the time.
-
-    Return None if no time passed. Each ramp spends one microsecond at each of its ages.
-    """
-    deltas = Counter(map(itemgetter(0), ramps))
-    deltas.subtract(map(itemgetter(1), ramps))
-    return _compute_percentile(deltas, per_cent)
 
 
 def _compute_percentile(deltas: Mapping[Micros, int], per_cent: int) -> Fraction | None:
@@ -240,7 +226,7 @@ class _DivergenceTracker:
 
 
 class _StalenessTracker:
-    """Tracks the age of each reader's newest entry from each source, as ramps."""
+    """Tracks the age of each reader's newest entry from each source, as ramps: periods in which it grows."""
 
     def __init__(self) -> None:
         self._final_since: dict[str, Micros] = {}

@@ -11,7 +11,7 @@ Cobb and Spratt 2000 (batches of five, and the half).
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from fractions import Fraction
 from typing import Final
 
@@ -19,7 +19,6 @@ from msgspec import Struct
 
 from ipchain.analysis.metrics.entries import FinalEntries, count_per_second
 from ipchain.analysis.metrics.metric import Folds, Window
-from ipchain.analysis.metrics.statistics import Number, scale_to_integers
 from ipchain.foundation.names import SECOND, Micros
 from ipchain.foundation.trace import Trace
 from ipchain.scenario.model import Scenario
@@ -52,17 +51,11 @@ class NoSteadyState(Struct, frozen=True):
     is_too_short: bool
 
 
-def find_warm_up(observations: Sequence[Number]) -> SteadyState | NoSteadyState:
+def _find_best_cut(values: Mapping[int, int], observations: int) -> SteadyState | NoSteadyState:
     """Find by MSER-5 how many initial observations to discard. Of equally good cuts, choose the earliest.
 
-    An incomplete last batch is ignored. At least 50 observations are needed.
+    `values` are indexed by position; a missing position is a zero. An incomplete last batch is ignored.
     """
-    integers, _ = scale_to_integers(observations) if len(observations) else ((), 1)
-    return _find_best_cut(dict(enumerate(integers)), len(observations))
-
-
-def _find_best_cut(values: Mapping[int, int], observations: int) -> SteadyState | NoSteadyState:
-    """Apply MSER-5 to observations indexed by position. A missing position is a zero."""
     batches = observations // BATCH_SIZE
     if batches < MIN_BATCHES:
         return NoSteadyState(observations, is_too_short=True)

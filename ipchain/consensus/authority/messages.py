@@ -124,9 +124,6 @@ class TurnRecord(Struct, frozen=True, array_like=True, tag=119):
     gave_up: Annotated[tuple[GiveUp, ...], Meta(max_length=1)]
 
 
-AuthorityMessage = Signed | GiveUp | ForwardedGiveUp | Status | CatchUp | Decided
-"""All messages of this protocol; hosts decode with it."""
-
 # Earlier names, which copies of the protocol and pickles use.
 Kept = TurnRecord
 Built = FinalityProof

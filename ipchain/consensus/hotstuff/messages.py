@@ -163,7 +163,3 @@ class Decided(Struct, frozen=True, array_like=True, gc=False, tag=175):
     height: Count
     batch: Batch
     proof: CommitProof
-
-
-HotStuffMessage = Proposal | Vote | Timeout | QuorumCertificate | TimeoutCertificate | Status | CatchUp | Decided
-"""All messages of this protocol; hosts decode with it."""

@@ -42,10 +42,6 @@ class TimeoutRecord(Struct, frozen=True, array_like=True, gc=False, tag=185):
     timeouts: Annotated[tuple[TimeoutCertificate, ...], Meta(max_length=1)] = ()
 
 
-HotStuffRecord = VoteRecord | TimeoutRecord
-"""Everything a replica persists; hosts decode with it."""
-
-
 def voting_term(view: int) -> int:
     """The safety kernel's term for votes of a view. It lies below that of giving the view up, which ends it."""
     return 2 * view

@@ -58,8 +58,5 @@ class SequenceRecord(Struct, frozen=True, array_like=True, gc=False, tag=195):
     digest: Annotated[Digest, Meta(min_length=32, max_length=32)]
 
 
-HubMessage = Ordered | Held | Standing | Missed
-"""All messages of this protocol; hosts decode with it."""
-
 # Earlier names, which copies of the protocol and pickles use.
 GivenAway = SequenceRecord

@@ -217,26 +217,5 @@ class ReadReply(Struct, frozen=True, array_like=True, gc=False, tag=55):
     sequence: Count
 
 
-PbftMessage = (
-    PrePrepare
-    | Prepare
-    | CommitVote
-    | Checkpoint
-    | CheckpointCertificate
-    | ViewChange
-    | NewView
-    | NewViewInBrief
-    | ViewChangesWanted
-    | ViewChangeGiven
-    | Status
-    | CatchUp
-    | Decided
-    | BatchWanted
-    | BatchGiven
-    | ReadRequest
-    | ReadReply
-)
-"""Everything one replica sends to another; hosts decode with it."""
-
 # Earlier names, which copies of the protocol and pickles use.
 Carried = ReissuedPrePrepare

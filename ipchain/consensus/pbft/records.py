@@ -68,10 +68,6 @@ class CheckpointRecord(Struct, frozen=True, array_like=True, gc=False, tag=145):
     certificate: CheckpointCertificate
 
 
-PbftRecord = PrePrepareRecord | BatchRecord | PreparedRecord | ViewChangeRecord | NewViewRecord | CheckpointRecord
-"""Everything a replica persists; hosts decode with it."""
-
-
 def promise_of(record: Record) -> Promise[int] | None:
     """Return what a record commits its office to, for the safety kernel; None if it holds no statement of its own."""
     if type(record) is PrePrepareRecord:

@@ -140,7 +140,3 @@ class BodyGiven(Struct, frozen=True, array_like=True, gc=False, tag=99):
 
     height: Count
     batch: Batch
-
-
-TendermintMessage = Proposal | Prevote | Precommit | Polka | Status | CatchUp | Decided | BodyWanted | BodyGiven
-"""Everything one validator sends to another; hosts decode with it."""

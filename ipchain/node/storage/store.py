@@ -108,11 +108,6 @@ class Store:
             and self._components.folder.measure_free_bytes() >= self._components.limits.min_free_bytes
         )
 
-    @property
-    def must_halt(self) -> bool:
-        """True once the reserve was used: the last append was written, the next one will not be."""
-        return self._is_reserve_used
-
     def list_damaged_records(self) -> tuple[MissingRecord, ...]:
         """List the damaged records, in order."""
         return tuple(MissingRecord(position, self._faults[position].digest) for position in sorted(self._faults))

@@ -53,10 +53,6 @@ class Header(NamedTuple):
     payload_bytes: int
 
 
-FIELD_BYTES: Final = (4, 1, 1, 1, 8, 4, 2, 2, 8, 8, 8, 4)
-"""How many bytes each field of the header takes."""
-
-
 def pack(header: Header) -> bytes:
     """Encode a header. Raises struct.error for a number that does not fit its field."""
     return FRAME_HEADER.pack(*header)

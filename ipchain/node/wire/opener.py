@@ -89,10 +89,6 @@ class FrameOpener:
 
     # ---- what the host may ask -------------------------------------------------------------------
 
-    def get_muted_until(self, peer: OfficeId) -> Micros | None:
-        """Return the time until which this peer is muted; None if it is not."""
-        return self._peers[peer].signature_failures.muted_until
-
     def get_latest_proof(self, peer: OfficeId) -> bytes:
         """Return the proof of this peer's frame with the highest record count; empty if none was received."""
         return self._peers[peer].latest_proof

@@ -27,17 +27,12 @@ from ipchain.sentences.sentence import Sentence
 from ipchain.simulator.facts.run_facts import RunFacts
 
 
-def list_territorial_parts(run: RunFacts, right_id: str, offices: Collection[str] = ()) -> list[RegisterPart]:
-    """List the right's parts at these offices. If there are none, list its parts at all offices.
-
-    The part at the International Bureau is always left out, because it covers no territory.
-    """
+def list_territorial_parts(run: RunFacts, right_id: str) -> list[RegisterPart]:
+    """List the right's parts, except that at the International Bureau, which covers no territory."""
     if right_id not in run.law.state.rights:
         return []
     parts = run.law.state.rights[right_id].list_parts_on(run.end_date)
-    territorial_parts = [part for part in parts if part.office != INTERNATIONAL_BUREAU]
-    requested_parts = [part for part in territorial_parts if part.office in offices]
-    return requested_parts or territorial_parts
+    return [part for part in parts if part.office != INTERNATIONAL_BUREAU]
 
 
 def list_parts_ended_with_basis(run: RunFacts, right_id: str) -> list[RegisterPart]:

@@ -50,13 +50,13 @@ def truncate_to_fit(label: str, max_width: float, size: float = PHONE_FONT_SIZE)
     return label[:length].rstrip() + "…" if length else ""
 
 
-def wrap_to_fit(paragraph: str, max_width: float, size: float = DESKTOP_FONT_SIZE) -> list[str]:
+def wrap_to_fit(paragraph: str, max_width: float) -> list[str]:
     """Break a text into lines that fit. Lines break between words, and also within long words and Chinese text."""
     lines = [""]
     line_width = 0.0
     # A word is up to 24 characters of an alphabetic script (below U+2E80, where CJK begins), or any other character.
     for word in re.findall(r" ?(?:[!-\u2e7f]{1,24}|[^ ])", paragraph):
-        word_width = estimate_text_width(word, size)
+        word_width = estimate_text_width(word, DESKTOP_FONT_SIZE)
         if lines[-1] and line_width + word_width > max_width:
             lines.append("")
             line_width = 0

@@ -141,11 +141,6 @@ class DirectedLink:
         return max(arrival, self.held_until)
 
     @property
-    def can_deliver(self) -> bool:
-        """Whether the link is open, and neither loses nor garbles every message."""
-        return self.is_open and max(self.loss, self.garble) < PROBABILITY_SCALE
-
-    @property
     def delay_us(self) -> Micros:
         """The mean delay, including faults."""
         if self.delay_factor is _ONE:

@@ -103,14 +103,6 @@ class Estimates:
     by_cell: tuple[CellMetric, ...]
     differences: tuple[PairedDifference, ...]
 
-    def find_estimate(self, figure: Compared, cell: str) -> CellMetric:
-        """Find the estimate of one metric in one cell."""
-        return next(entry for entry in self.by_cell if entry.metric == figure and entry.cell == cell)
-
-    def find_difference(self, figure: Compared, cell: str) -> PairedDifference | None:
-        """Find a cell's difference from the baseline in one metric; None for the baseline itself."""
-        return next((entry for entry in self.differences if entry.metric == figure and entry.cell == cell), None)
-
 
 def estimate_metrics(
     runs: Mapping[str, Sequence[FinishedRun]],

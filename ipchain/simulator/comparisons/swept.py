@@ -60,22 +60,16 @@ class NumericSetting(Struct, frozen=True):
         return f"{self.path}_count" if self.path == self.axis else self.path
 
 
-def find_varied_settings(scenario: Scenario, cells: Mapping[str, Scenario]) -> Settings:
-    """Find the settings that vary between the cells.
-
-    An axis is reported by its paths if its variants are exactly the combinations of their values. Otherwise it is
-    reported as one setting, whose values are the names of the variants.
-    """
-    return find_plot_settings(scenario, cells, ())[0]
-
-
 def find_plot_settings(
     scenario: Scenario, cells: Mapping[str, Scenario], names: Collection[str]
 ) -> tuple[Settings, dict[str, str]]:
     """Find settings that together tell the cells apart, and that include those which a plot `names`.
 
     A name is an axis or a path. Also return the setting that each name stands for: `network` is `network.delay` if
-    nothing else varies there. A name that does not vary is missing. The other axes are as in `find_varied_settings`.
+    nothing else varies there. A name that does not vary is missing.
+
+    Any other axis is reported by its paths if its variants are exactly the combinations of their values. Otherwise it
+    is reported as one setting, whose values are the names of the variants.
     """
     settings = Settings()
     setting_by_name: dict[str, str] = {}

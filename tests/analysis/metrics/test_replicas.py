@@ -1,5 +1,6 @@
 """Divergence and staleness on synthetic traces, against values derived independently."""
 
+from collections import Counter
 from fractions import Fraction
 
 import pytest
@@ -8,7 +9,7 @@ from hypothesis import strategies as st
 
 from ipchain.analysis.metrics.replicas import (
     DIVERGENCE_BOUND_US,
-    compute_ramp_percentile,
+    _compute_percentile,
     measure_divergence,
     measure_staleness,
 )
@@ -17,6 +18,13 @@ from ipchain.foundation.trace import EntryExecuted, OfficePaused, OfficeResumed,
 
 OFFICES = ("AU", "EM")
 ENDED = (100, RunEnded("completed"))
+
+
+def compute_ramp_percentile(ramps, per_cent):
+    """A ramp is a pair of ages, and spends one microsecond at each age between them."""
+    deltas = Counter(low for low, _ in ramps)
+    deltas.subtract(high for _, high in ramps)
+    return _compute_percentile(deltas, per_cent)
 
 
 def run(*records, offices=OFFICES):

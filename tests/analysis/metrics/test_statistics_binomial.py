@@ -1,23 +1,23 @@
 """Yes or no in so many runs: exact bounds against scipy, and against their own definition. Clopper, Pearson 1934."""
 
 from fractions import Fraction
+from math import comb
 
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ipchain.analysis.metrics.binomial import (
-    BinomialCount,
-    compute_bounds,
-    compute_upper_tail,
-    describe_bounds,
-    format_share_as_percent,
-)
+from ipchain.analysis.metrics.binomial import BinomialCount, compute_bounds, describe_bounds, format_share_as_percent
 from ipchain.errors import InvariantViolation
 from tests.support.metrics.oracle_statistics import SCIPY
 
 ALTERNATIVES = {"less": "at most", "greater": "at least", "two-sided": "both"}
 STEP = Fraction(1, 2**32)
+
+
+def compute_upper_tail(happened, runs, share):
+    """The probability of at least this count, by the definition."""
+    return sum(comb(runs, k) * share**k * (1 - share) ** (runs - k) for k in range(happened, runs + 1))
 
 
 @pytest.mark.parametrize("call", [call for call in SCIPY if call.startswith("exact")])

@@ -14,15 +14,12 @@ from hypothesis import strategies as st
 from ipchain.analysis.metrics.bootstrap import (
     CONFIDENCE,
     MEAN,
-    MEDIAN,
     compute_acceleration,
     compute_bca_levels,
-    compute_estimate,
     compute_percentile_levels,
     compute_precision,
     compute_student_quantile,
     estimate_means,
-    score_resamples,
     select_interval_scores,
 )
 from ipchain.analysis.metrics.statistics import NoAnswer, Why, scale_to_integers
@@ -30,6 +27,8 @@ from ipchain.errors import InvariantViolation
 from ipchain.foundation.random_streams import RandomStream
 from ipchain.scenario.driver.distributions import build_exponential_table, build_normal_table, build_uniform_table
 from tests.support.metrics.oracle_statistics import DIFFERENCES, EVEN, RESAMPLES, SCIPY, SKEWED, TENTHS
+from tests.support.metrics.single_estimate import MEDIAN, compute_estimate, score_resamples
+from tests.support.paths import ROOT
 
 SAMPLES = {"SKEWED": SKEWED, "EVEN": EVEN, "TENTHS": TENTHS, "DIFFERENCES": DIFFERENCES}
 
@@ -196,14 +195,14 @@ def test_more_confidence_and_widening_make_wider_intervals():
 def test_the_same_runs_and_stream_give_the_same_interval_under_two_hash_seeds():
     told = f"""\
 from ipchain.foundation.random_streams import RandomStream
-from ipchain.analysis.metrics.bootstrap import compute_estimate
-from ipchain.analysis.metrics.paired_difference import compare_paired
+from tests.support.metrics.single_estimate import compare_paired, compute_estimate
 print(compute_estimate({EVEN!r}, RandomStream(1, "x")))
 print(compare_paired(dict(enumerate({SKEWED!r})), {{seed: 20.1 for seed in range(30)}}, RandomStream(1, "y")))
 """
     one, other = (
         subprocess.run(
             [sys.executable, "-c", told],
+            cwd=ROOT,
             env={**os.environ, "PYTHONHASHSEED": seed},
             capture_output=True,
             text=True,

@@ -12,12 +12,12 @@ from ipchain.analysis.metrics.bootstrap import (
     compute_acceleration,
     compute_bca_levels,
     compute_percentile_levels,
-    score_resamples,
 )
 from ipchain.analysis.metrics.paired_difference import run_sign_flip_test
 from ipchain.analysis.metrics.statistics import quantile, scale_to_integers, summarise_runs
 from ipchain.foundation.random_streams import RandomStream
 from tests.support.metrics.oracle_statistics import SCIPY, calls, plain
+from tests.support.metrics.single_estimate import score_resamples
 
 pytestmark = pytest.mark.slow
 

@@ -8,11 +8,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ipchain.analysis.metrics.bootstrap import MEAN, compute_estimate
-from ipchain.analysis.metrics.paired_difference import adjust_by_holm, compare_paired, pair_by_seed, run_sign_flip_test
+from ipchain.analysis.metrics.bootstrap import MEAN
+from ipchain.analysis.metrics.paired_difference import adjust_by_holm, pair_by_seed, run_sign_flip_test
 from ipchain.analysis.metrics.statistics import NoAnswer, Why
 from ipchain.foundation.random_streams import RandomStream
 from tests.support.metrics.oracle_statistics import DIFFERENCES, EVEN, SCIPY
+from tests.support.metrics.single_estimate import compare_paired, compute_estimate
 
 
 def dice(name="test"):

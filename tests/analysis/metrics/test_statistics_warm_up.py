@@ -6,14 +6,14 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from ipchain.analysis.metrics.warm_up import (
-    NoSteadyState,
-    SteadyState,
-    _find_best_cut,
-    compute_standard_errors,
-    find_warm_up,
-)
+from ipchain.analysis.metrics.statistics import scale_to_integers
+from ipchain.analysis.metrics.warm_up import NoSteadyState, SteadyState, _find_best_cut, compute_standard_errors
 from ipchain.foundation.random_streams import RandomStream
+
+
+def find_warm_up(observations):
+    integers, _ = scale_to_integers(observations)
+    return _find_best_cut(dict(enumerate(integers)), len(observations))
 
 
 def noise(count, width=21):

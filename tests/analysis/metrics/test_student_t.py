@@ -6,12 +6,12 @@ from fractions import Fraction
 
 import pytest
 
-from ipchain.analysis.metrics.bootstrap import MEDIAN, STUDENT_T, clip_interval, compute_estimate, compute_precision
-from ipchain.analysis.metrics.paired_difference import compare_paired
+from ipchain.analysis.metrics.bootstrap import STUDENT_T, clip_interval, compute_precision
 from ipchain.analysis.metrics.statistics import NoAnswer, Why
 from ipchain.analysis.metrics.student_t import compute_critical_value
 from ipchain.foundation.portable_math import arctan
 from ipchain.foundation.random_streams import RandomStream
+from tests.support.metrics.single_estimate import MEDIAN, compare_paired, compute_estimate
 
 STREAM = RandomStream(1, "unused by Student's t")
 

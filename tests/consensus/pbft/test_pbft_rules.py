@@ -13,8 +13,7 @@ from ipchain.consensus.pbft.certificates import (
     verify_commit_certificate,
 )
 from ipchain.consensus.pbft.committee import NO_CHECKPOINT, Committee
-from ipchain.consensus.pbft.messages import CommitCertificate, PbftMessage
-from ipchain.consensus.pbft.records import PbftRecord
+from ipchain.consensus.pbft.messages import CommitCertificate
 from ipchain.consensus.pbft.request_bodies import MOST_PER_SEQUENCE, RequestBodies, null_request
 from ipchain.consensus.pbft.settings import PbftSettings, view_change_wait_us
 from ipchain.consensus.pbft.view_change import view_to_join
@@ -23,6 +22,7 @@ from ipchain.foundation.encoding import decode, encode
 from ipchain.foundation.names import OfficeId
 from ipchain.identity.roster import Member, Membership
 from ipchain.ledger.block import Batch
+from tests.support.consensus.message_unions import PbftMessage, PbftRecord
 from tests.support.consensus.pbft_network import Net
 
 NET = Net(4)

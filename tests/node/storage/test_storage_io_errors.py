@@ -154,7 +154,7 @@ def test_no_room_at_any_write_is_ended_with_the_reserve_or_told_and_loses_nothin
         work = Work(disk).run()
 
         assert disk.log == [CALLS[call - 1]], call
-        if work.store is not None and work.store.must_halt:
+        if work.store is not None and work.store._is_reserve_used:
             ended_with_reserve += 1
             assert f"{PLACE}/reserve" not in disk.names
             assert not work.store.has_disk_space

@@ -491,7 +491,7 @@ def test_a_disk_that_is_really_full_ends_the_node_and_costs_nothing(small_disk):
     with pytest.raises(StorageFull) as caught:
         write_on()
     assert caught.value.exit_code == 4
-    assert store.must_halt
+    assert store._is_reserve_used
     assert not store.has_disk_space
     with pytest.raises(StorageStopped):
         store.append(made_records(1))

@@ -16,6 +16,7 @@ from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
 from ipchain.office.recovery.record_chain import CHECKPOINT_INTERVAL, StoreIdentity, digest_of_body
 from ipchain.office.recovery.record_kinds import RECORD_KINDS as KINDS
 from ipchain.office.recovery.record_kinds import StoredRecord, encode_for_store
+from tests.support.consensus.message_unions import HotStuffRecord, PbftRecord
 from tests.support.node.faulty_disk import FaultyDisk
 from tests.support.node.faulty_folder import Folder, home
 from tests.support.node.storage_cases import (
@@ -94,7 +95,7 @@ def test_room_is_looked_at():
     assert not store.has_disk_space
     disk.room = 1000
     assert store.has_disk_space
-    assert not store.must_halt
+    assert not store._is_reserve_used
 
 
 def test_the_reserve_that_was_used_is_made_again():
@@ -103,7 +104,7 @@ def test_the_reserve_that_was_used_is_made_again():
     store = opened(disk, limits=roomy).store
     disk.room = 0
     store.append(made_records(1))
-    assert store.must_halt
+    assert store._is_reserve_used
     with pytest.raises(StorageFull):
         store.append(made_records(1))
     disk.room = None
@@ -127,7 +128,7 @@ def test_a_transaction_that_found_no_room_half_way_is_taken_back_first(monkeypat
     store.append(made_records(3))
 
     assert calls == [True, True]
-    assert store.must_halt
+    assert store._is_reserve_used
     assert opened(disk.after_kill()).records == bodies(made_records(3))
 
 
@@ -465,17 +466,16 @@ def test_evidence_that_cannot_be_kept_is_told():
 
 def test_every_record_that_an_office_persists_has_a_kind():
     from ipchain.consensus.authority.messages import TurnRecord
-    from ipchain.consensus.hotstuff.records import HotStuffRecord
     from ipchain.consensus.hub.messages import SequenceRecord
-    from ipchain.consensus.pbft import records as pbft
     from ipchain.consensus.plugin_core import PluginRecord
-    from ipchain.consensus.raft.messages import RECORD_KINDS
+    from ipchain.consensus.raft.messages import HardState, LogRecord
     from ipchain.consensus.tendermint.records import TendermintRecord
     from ipchain.office import messages as office
 
-    voting = {*pbft.PbftRecord.__args__, *HotStuffRecord.__args__, *TendermintRecord.__args__, PluginRecord}
+    voting = {*PbftRecord.__args__, *HotStuffRecord.__args__, *TendermintRecord.__args__, PluginRecord}
     assert set(KINDS) == {
-        *RECORD_KINDS,
+        HardState,
+        LogRecord,
         *voting,
         SequenceRecord,
         TurnRecord,

@@ -12,13 +12,13 @@ from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.node.wire import checks, limits, rate_limit
-from ipchain.node.wire.frame import EVERYONE, FIELD_BYTES, MAX_PAYLOAD_BYTES, Header
+from ipchain.node.wire.frame import EVERYONE, MAX_PAYLOAD_BYTES, Header
 from ipchain.node.wire.kinds import KINDS
 from ipchain.node.wire.rate_limit import DEFAULT_BUDGETS
 from ipchain.node.wire.sealing import Unsendable
 from ipchain.office.relay_probe import MAX_PROBED_DIGESTS
 from tests.support.node.wire_harness import WireHarness
-from tests.support.node.wire_samples import signature
+from tests.support.node.wire_samples import FIELD_BYTES, signature
 from tests.support.paths import ROOT
 
 PAGE = (ROOT / "docs/reference/wire.md").read_text(encoding="utf-8")

@@ -9,19 +9,21 @@ import pytest
 from hypothesis import given, settings
 from nacl.signing import VerifyKey
 
-from ipchain.consensus.authority.messages import AuthorityMessage
 from ipchain.consensus.catalogue import MODELS
-from ipchain.consensus.hotstuff.messages import HotStuffMessage
-from ipchain.consensus.hub.messages import HubMessage
-from ipchain.consensus.pbft.messages import PbftMessage
 from ipchain.consensus.raft.messages import MESSAGE_KINDS
-from ipchain.consensus.tendermint.messages import TendermintMessage
 from ipchain.foundation.encoding import encode
 from ipchain.node.wire import prescan
 from ipchain.node.wire.fields import FIELDS
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.kinds import KINDS, list_message_kinds
 from ipchain.node.wire.node_messages import NODE_MESSAGES
+from tests.support.consensus.message_unions import (
+    AuthorityMessage,
+    HotStuffMessage,
+    HubMessage,
+    PbftMessage,
+    TendermintMessage,
+)
 from tests.support.node.wire_harness import (
     EPOCH,
     INSTANCE,

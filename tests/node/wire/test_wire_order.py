@@ -6,14 +6,14 @@ import pytest
 
 from ipchain.foundation.names import OfficeId
 from ipchain.node.wire import prescan
-from ipchain.node.wire.frame import FIELD_BYTES, HEADER_BYTES, MIN_FRAME_BYTES, Header
+from ipchain.node.wire.frame import HEADER_BYTES, MIN_FRAME_BYTES, Header
 from ipchain.node.wire.inbox import Envelope
 from ipchain.node.wire.limits import BAD_SIGNATURES, MAX_FRAME_BYTES, REMEMBERED_FRAMES
 from ipchain.node.wire.rate_limit import Budgets, Rate
-from ipchain.node.wire.reasons import REASON_DESCRIPTIONS, Reason, WireError
+from ipchain.node.wire.reasons import Reason, WireError
 from tests.support.node.wire_faults import FAULTS, OLDER, ORDER, VOTE, broken
 from tests.support.node.wire_harness import INSTANCE, LIAR, ME, PEER, WireHarness
-from tests.support.node.wire_samples import SAMPLES, frame_of
+from tests.support.node.wire_samples import FIELD_BYTES, SAMPLES, frame_of
 
 
 @pytest.fixture
@@ -103,15 +103,14 @@ def test_a_later_process_with_this_offices_key_is_an_alarm_and_an_earlier_one_is
     assert wire.reason(wire.frame(VOTE, by=ME, instance=INSTANCE + 1), ME) is Reason.OWN_KEY_ELSEWHERE
 
 
-def test_every_reason_has_a_test_and_a_meaning():
+def test_every_reason_has_a_test():
     """Those with a past are the ones above."""
     with_a_past = {
         Reason.LENGTH, Reason.DUPLICATE, Reason.OLD_SEQUENCE, Reason.BUDGET, Reason.MUTED,
         Reason.OWN_FRAME, Reason.OWN_KEY_ELSEWHERE,
     }  # fmt: skip
 
-    assert set(FAULTS) | with_a_past == set(Reason) == set(REASON_DESCRIPTIONS)
-    assert list(REASON_DESCRIPTIONS) == list(Reason)
+    assert set(FAULTS) | with_a_past == set(Reason)
 
 
 # ---- nothing dear too early ---------------------------------------------------------------------

@@ -21,6 +21,10 @@ from tests.support.node.wire_samples import SAMPLES, signature
 GENEROUS = Rate(10**9, 10**9)
 
 
+def get_muted_until(wire, peer):
+    return wire.opener._peers[peer].signature_failures.muted_until
+
+
 def test_the_standard_budgets_are_those_of_the_requirements():
     assert Budgets() == DEFAULT_BUDGETS
     assert Rate(500, 1_000) == DEFAULT_BUDGETS.consensus
@@ -236,7 +240,7 @@ def test_wrong_signatures_under_another_offices_topic_mute_nobody():
         forged = wire.frame(SAMPLES["prepare"], by=PEER, signer=wire.keys[LIAR])
         assert wire.reason(forged, LIAR) is Reason.TOPIC
 
-    assert [wire.opener.get_muted_until(office) for office in OFFICES] == [None] * 4
+    assert [get_muted_until(wire, office) for office in OFFICES] == [None] * 4
     assert wire.verified == 0
 
 
@@ -244,7 +248,7 @@ def test_a_muted_peer_is_heard_again_after_a_minute():
     wire = WireHarness()
     for _ in range(BAD_SIGNATURES):
         wire.open(wire.frame(SAMPLES["prepare"], signer=wire.keys[LIAR]))
-    assert wire.opener.get_muted_until(PEER) == MUTE_US
+    assert get_muted_until(wire, PEER) == MUTE_US
     asked = wire.verified
 
     assert wire.reason(wire.frame(SAMPLES["prepare"]), after_us=MUTE_US - 1) is Reason.MUTED

@@ -13,7 +13,6 @@ from ipchain.identity.keys import Ed25519Signer, derive_simulated_seed
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.node.wire.frame import (
-    FIELD_BYTES,
     HEADER_BYTES,
     MAX_PAYLOAD_BYTES,
     MIN_FRAME_BYTES,
@@ -44,7 +43,7 @@ from tests.support.node.wire_harness import (
     epoch_members,
     signers,
 )
-from tests.support.node.wire_samples import SAMPLES, signature
+from tests.support.node.wire_samples import FIELD_BYTES, SAMPLES, signature
 
 VOTE = SAMPLES["prepare"]
 

@@ -197,17 +197,16 @@ def test_a_long_time_is_given_in_hours_and_days(duration_us, text):
 
 
 @pytest.mark.parametrize(
-    ("share", "up", "text"),
+    ("share", "text"),
     [
-        (Fraction(2, 3), False, "66.67 %"),
-        (Fraction(1, 3), True, "33.34 %"),
-        (Fraction(999_999, 1_000_000), False, "99.99 %"),
-        (Fraction(1, 1_000_000), False, "0.01 %"),
-        (Fraction(1), False, "100 %"),
+        (Fraction(2, 3), "66.67 %"),
+        (Fraction(999_999, 1_000_000), "99.99 %"),
+        (Fraction(1, 1_000_000), "0.01 %"),
+        (Fraction(1), "100 %"),
     ],
 )
-def test_a_share_is_rounded_but_never_to_all_or_nothing(share, up, text):
-    assert format_rounded_percentage(share, up=up) == text
+def test_a_share_is_rounded_but_never_to_all_or_nothing(share, text):
+    assert format_rounded_percentage(share) == text
 
 
 def test_a_restated_clause_loses_no_fact():

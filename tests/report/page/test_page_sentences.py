@@ -36,7 +36,6 @@ from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS, KeyEvent
 from ipchain.scenario.sections.metric_words import METRICS, OUTCOME_VERBS
 from ipchain.scenario.sections.steps import OUTCOMES_BY_VERB
-from ipchain.sentences.catalogue import load_catalogue
 from ipchain.sentences.sentence import PLACEHOLDER
 from ipchain.simulator.runner import Ended
 from ipchain.simulator.transports import Transport
@@ -45,6 +44,7 @@ from ipchain.tools.advice.needs.model import MODELS_BY_PREFERENCE, LinkLimit, Re
 from ipchain.tools.advice.needs.rules import COMMON_RULES, LEAD_OFFICE_RULE, OWN_RULE, parse_rule_name
 from ipchain.tools.advice.needs.table import NEEDS, BudgetNeed, PowerNeed, SimulatedNeed, VotingNeed
 from tests.support.report.page_reader import dossier
+from tests.support.wording.sentences import load_catalogue
 
 REPORT = Path(ipchain.report.__file__).parent
 TOOLS = REPORT.parent / "tools"

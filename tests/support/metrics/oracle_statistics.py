@@ -1,6 +1,6 @@
 """What scipy says, beside the call that makes it say so. The product does not know scipy, and the tests need none.
 
-Run this file where scipy and numpy are installed: it works every value out again and names those that differ.
+Run it with `python -m` where scipy and numpy are installed: it recomputes every value and names those that differ.
 """
 
 import sys
@@ -70,9 +70,10 @@ def calls():
 
     def bca(values):
         """Levels and acceleration that scipy takes from the resamples of `ipchain.analysis.metrics.bootstrap`."""
-        from ipchain.analysis.metrics.bootstrap import MEAN, score_resamples
+        from ipchain.analysis.metrics.bootstrap import MEAN
         from ipchain.analysis.metrics.statistics import scale_to_integers
         from ipchain.foundation.random_streams import RandomStream
+        from tests.support.metrics.single_estimate import score_resamples
 
         whole, _ = scale_to_integers(values)
         totals = score_resamples(whole, RandomStream(1, "oracle"), MEAN, RESAMPLES)

@@ -10,8 +10,9 @@ from collections import defaultdict
 from functools import cache
 from typing import NamedTuple
 
-from ipchain.sentences.catalogue import LANGUAGES, load_catalogue
+from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.sentences.sentence import PLACEHOLDER
+from tests.support.wording.sentences import load_catalogue
 
 MIN_WORDS = 4
 MIN_CHINESE_CHARACTERS = 5

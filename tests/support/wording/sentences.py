@@ -5,7 +5,7 @@ Give each fact as it should be printed: `wording("observed.too-early", end="2 mi
 
 import re
 
-from ipchain.sentences.catalogue import get_template
+from ipchain.sentences.catalogue import _read_sections, get_template, load_section
 from ipchain.sentences.sentence import PLACEHOLDER, format_argument
 
 _ANY_TEXT = re.compile("(.*?)")
@@ -85,3 +85,10 @@ def with_grounds(answer, language="en"):
     """The sentences of a run's answer, and the grounds of each question."""
     grounds = (ground for one in answer.questions for ground in one.because)
     return " ".join(one.in_language(language) for one in (*answer.sentences, *grounds))
+
+
+def load_catalogue(language):
+    """All templates of a language by `section.key`, without fallback to English."""
+    return {
+        f"{name}.{key}": text for name in _read_sections(language) for key, text in load_section(language, name).items()
+    }

@@ -3,12 +3,12 @@
 The steps are replayed into a `MessageRecording`, like the one that the offices of a run report to.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from itertools import groupby
 
 from ipchain.analysis.diagram.fields import MessageFormatter
 from ipchain.analysis.diagram.model import Diagram, diagram_sentence
-from ipchain.analysis.diagram.recording import MessageRecording, unwrap_message
+from ipchain.analysis.diagram.recording import MessageRecording
 from ipchain.analysis.diagram.rows import build_diagram
 from ipchain.analysis.diagram.selection import select_all_steps
 from ipchain.consensus.core import Message
@@ -98,18 +98,6 @@ def name_violation(violation: str) -> str:
     """Replace the id with which a violation begins by its name. A saved schedule keeps the id."""
     invariant_id, colon, details = violation.partition(":")
     return to_name("event", to_name("invariant", invariant_id)) + colon + details
-
-
-def format_story_diagram(
-    next_steps: NextStateRelation, offices: Sequence[OfficeId], story: Iterable[ExplorationStep]
-) -> Iterator[str]:
-    """Format the lanes and rows of a story's diagram as lines of text."""
-    return (line for line, _ in build_story_diagram(next_steps, offices, story).format_table())
-
-
-def format_message(message: Message) -> str:
-    """Format the type of a message with its fields, as a diagram stores it."""
-    return MessageFormatter(()).format_message(unwrap_message(message))
 
 
 def _record_input(recording: MessageRecording, offices: Sequence[OfficeId], now: int, step: ExplorationStep) -> None:

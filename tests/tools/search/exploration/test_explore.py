@@ -9,11 +9,15 @@ from ipchain.consensus.raft import rules
 from ipchain.consensus.raft.core import RaftCore
 from ipchain.errors import UsageError
 from ipchain.foundation.trace import CopyConfirmed
-from ipchain.tools.search.exploration.diagram import format_story_diagram
+from ipchain.tools.search.exploration.diagram import build_story_diagram
 from ipchain.tools.search.exploration.explore import build_exploration
 from ipchain.tools.search.exploration.global_state import CRASH, ExplorationLimits, ExplorationStep
 from ipchain.tools.search.exploration.search import StepNotEnabled
 from tests.support.wording.sentences import pattern
+
+
+def format_story_diagram(next_steps, offices, story):
+    return [line for line, _ in build_story_diagram(next_steps, offices, story).format_table()]
 
 
 @pytest.mark.slow
