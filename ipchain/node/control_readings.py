@@ -145,7 +145,7 @@ def _build_block_info(office: Office, height: Height) -> BlockInfo:
     entries = []
     skipped_indexes = []
     for index, entry in enumerate(block.batch.entries):
-        listed_entry = office.build_listed_entry(height, index, entry)
+        listed_entry = office.results.build_listed_entry(height, index, entry)
         if listed_entry.outcome == "skipped":
             listed_entry = ListedEntry(entry.body)
             skipped_indexes.append(index)

@@ -148,7 +148,7 @@ def test_offices_that_agree_share_the_work_on_records_refusals_and_dealings(monk
     is_own = [type(one) is SubmissionRecord for host in world.hosts.values() for one in host.records]
     assert len(encoded) < is_own.count(True) + is_own.count(False) / 3
     assert len(sorted_acts) == 1
-    first, *others = (office._unusual_results for office in world.get_ledger_copies().values())
+    first, *others = (office.results._unusual for office in world.get_ledger_copies().values())
     assert first
     assert all(other[height] is remarks for other in others for height, remarks in first.items())
     meter, whole = ByteMeter(), [(0, scenario.duration_us + 1)]
