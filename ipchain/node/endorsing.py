@@ -134,7 +134,9 @@ class PeerEndorsementCollector:
             _, reference, verb, payload = decode(encoded_statement, tuple[OfficeId, str, str, bytes])
         except EncodingError:
             return
-        if find_endorsable_act(verb, payload) and (signature := self._office.endorse(peer, reference, verb, payload)):
+        if find_endorsable_act(verb, payload) and (
+            signature := self._office.certifier.endorse(peer, reference, verb, payload)
+        ):
             self._port.send(peer, EndorsementGiven(digest(encoded_statement), signature))
 
     def _finish(self, statement_digest: Digest, result: Endorsed | str) -> list[Digest]:

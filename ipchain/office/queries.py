@@ -144,10 +144,10 @@ def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
     """Answer a query from the office's own copy, with the office's own cipher."""
     match question:
         case CertificateQuery(right, on, goods):
-            certificate = office.certify(right, on, goods)
+            certificate = office.certifier.certify(right, on, goods)
             return Answer("" if certificate is not None else UNKNOWN_RIGHT, certificate)
         case CertificateCheck(certificate, day, certified_right):
-            reason = office.verify(certificate)
+            reason = office.certifier.verify(certificate)
             if reason or day is None:
                 return Answer(reason)
             return Answer(
@@ -167,14 +167,14 @@ def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
         case ContentsCheck(disclosure, keep, code):
             return Answer(check_disclosure(office, cipher, disclosure, keep=keep, code=code))
         case VoucherQuery(height, block, index):
-            voucher = office.vouch(height, block, index)
+            voucher = office.certifier.vouch(height, block, index)
             return Answer(voucher=voucher) if isinstance(voucher, bytes) else Answer(voucher)
         case EndorsementCheck(submitter, reference, request):
             return Answer(NOT_ENDORSED if office.state.awaits_endorsements(submitter, reference, request) else "")
         case EndorsementQuery(submitter, reference, request):
             if not find_endorsable_act(request.verb, request.payload):
                 return Answer(NOT_ENDORSED)
-            signature = office.endorse(submitter, reference, request.verb, request.payload)
+            signature = office.certifier.endorse(submitter, reference, request.verb, request.payload)
             return Answer(NOT_ENDORSED) if signature is None else Answer(voucher=signature)
         case LinkQuery(link, start):
             link_end = office.state.border.get_link_end(link)
@@ -185,5 +185,5 @@ def answer(office: Office, cipher: TextCipher, question: Question) -> Answer:
             read_only = tuple(office.state.council.suspended_offices)
             return Answer(link=link_end.build_view(start, ledger_time, office.height, read_only))
         case ProofQuery(link, number, epoch):
-            proof = office.prove(link, number, epoch)
+            proof = office.certifier.prove(link, number, epoch)
             return Answer(proof=proof) if isinstance(proof, Proof) else Answer(proof)

@@ -102,7 +102,7 @@ def _collect_certificate(
     certificate = world.driver.certificates[event.step]
     legal_date = world.driver.calendar.legal_date(now)
     issuer = world.get_ledger_copies()[event.office]
-    file = issuer.attach_extract(
+    file = issuer.certifier.attach_extract(
         format_simulated_network(world.scenario), certificate, RightId(event.right), legal_date
     )
     if file is not None:
@@ -134,15 +134,17 @@ def _certify_at_end(world: SimulatedWorld, right: RightId, office: str, goods: s
     for issuer in issuers:
         if issuer not in members:
             continue
-        division = members[issuer].find_right_to_certify(right, legal_date, goods) if office or goods else right
-        certificate = members[issuer].certify(division, legal_date, goods)
+        division = (
+            members[issuer].certifier.find_right_to_certify(right, legal_date, goods) if office or goods else right
+        )
+        certificate = members[issuer].certifier.certify(division, legal_date, goods)
         if certificate is None:
             continue
         for validator, copy in validators.items():
-            voucher = copy.vouch(certificate.header.height, certificate.header.digest, certificate.index)
+            voucher = copy.certifier.vouch(certificate.header.height, certificate.header.digest, certificate.index)
             if isinstance(voucher, bytes):
                 certificate = certificate.with_voucher(validator, voucher)
-        if file := members[issuer].attach_extract(
+        if file := members[issuer].certifier.attach_extract(
             format_simulated_network(world.scenario), certificate, division, legal_date
         ):
             yield file

@@ -119,14 +119,14 @@ def check_extracts(scenario):
         checked_heights[ledger, event.office] = office.height
         today = worlds[ledger].driver.calendar.legal_date(now)
         for right in office.registers.list_right_ids()[-20:]:
-            certificate = office.certify(right, today)
+            certificate = office.certifier.certify(right, today)
             if certificate is None:
                 continue
             # An issuer could make any extract consistent by certifying an old entry.
             if office.registers.find_outdated_reason(certificate.entry, event.office, today, right) == "owner-changed":
                 refused.append((scenario.name, "outdated", certificate.entry.content, right))
             for delay in DELAYS:
-                file = office.attach_extract("honest", certificate, right, today + delay)
+                file = office.certifier.attach_extract("honest", certificate, right, today + delay)
                 counts[certificate.entry.content.kind] += 1
                 of_a_run = len(worlds) > 1 or (not scenario.has_one_title and depends_on_own_title(file))
                 reasons = find_contradiction(file, of_a_run=of_a_run), find_reason_of_example(file, of_a_run=of_a_run)

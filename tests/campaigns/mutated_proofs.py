@@ -153,9 +153,9 @@ def certificates(model, real):
 
 def certificate_verdicts(draw, real, count):
     office, true, lie = certificates(draw.choose(sold_twice.TOLERATE_LIARS), real)
-    assert (office.height, office.verify(true)) == (0, ""), "the true certificate must pass"
+    assert (office.height, office.certifier.verify(true)) == (0, ""), "the true certificate must pass"
     both = (encode(true), encode(lie))
-    yield office.verify(lie) or ACCEPTED
+    yield office.certifier.verify(lie) or ACCEPTED
     while count > 1:
         one = draw.choose((true, true, lie, lie.with_voucher(*true.vouchers[1])))
         raw = changed_bytes(encode(one), both, draw) if draw.below(2) else encode(changed_field(one, draw))
@@ -165,7 +165,7 @@ def certificate_verdicts(draw, real, count):
             shown = None
         if shown != true:
             count -= 1
-            yield "unreadable" if shown is None else office.verify(shown) or ACCEPTED
+            yield "unreadable" if shown is None else office.certifier.verify(shown) or ACCEPTED
 
 
 def verdicts(seed, count=PER_SEED):
@@ -188,7 +188,7 @@ def main():
     for reason, count in total.most_common():
         print(f"{count:>9,}  {reason}")
     lies = [certificates(model, real) for model in sold_twice.TOLERATE_LIARS for real in (False, True)]
-    answers = sorted({office.verify(lie) or ACCEPTED for office, _, lie in lies})
+    answers = sorted({office.certifier.verify(lie) or ACCEPTED for office, _, lie in lies})
     print(f"the certificate of a refused sale, under {', '.join(sold_twice.TOLERATE_LIARS)}: {', '.join(answers)}")
     print(
         f"{total.total():,} mutated proofs, {total[ACCEPTED]} accepted, {time.process_time():.0f} s of processor time"

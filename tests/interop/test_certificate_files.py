@@ -204,7 +204,9 @@ def test_simulated_signatures_never_pass():
     world = SimulatedWorld(scenario_of("pbft"))
     world.run()
     office = world.get_ledger_copies()["EM"]
-    file = office.attach_extract("simulated/sold", world.driver.certificates["proof"], "mark", date(2026, 3, 2))
+    file = office.certifier.attach_extract(
+        "simulated/sold", world.driver.certificates["proof"], "mark", date(2026, 3, 2)
+    )
     assert checked(file, export_known_keys(office, world.scenario)).verdict == "not-genuine"
 
 

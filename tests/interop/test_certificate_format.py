@@ -17,7 +17,7 @@ from ipchain.interop.certificate_file import format_certificate
 from ipchain.interop.consortium_keys import format_keys_file
 from ipchain.interop.extract_validity import ENDED_STATES, collect_states
 from ipchain.interop.packets import VERBS as LINK_VERBS
-from ipchain.office import office
+from ipchain.office import certifier
 from ipchain.report.verification import verify_certificate
 from ipchain.rights.actions import ALL_VERBS
 from ipchain.rights.legal_profile import Kind, collect_regions
@@ -208,7 +208,7 @@ def test_no_office_issues_a_refused_certificate_of_a_division(seed):
 
 @pytest.mark.broad
 def test_an_issuer_that_names_no_other_division_is_found(monkeypatch):
-    monkeypatch.setattr(office, "find_other_division", lambda *_: "")
+    monkeypatch.setattr(certifier, "find_other_division", lambda *_: "")
 
     assert check_extracts(next(draw_divided_scenarios(49)))[1]
 

@@ -120,7 +120,7 @@ class Network(Ledger):
 
     def certify(self, right):
         issuer = self.offices["EM"]
-        return issuer.attach_extract(NETWORK, issuer.certify(right, DAY), right, DAY)
+        return issuer.certifier.attach_extract(NETWORK, issuer.certifier.certify(right, DAY), right, DAY)
 
     # What `add_member_voucher` asks of a running office.
 
@@ -187,7 +187,7 @@ VERIFIERS = {
     "example": lambda ours, source: verify_with_example(source.certificate, ours.keys) == "genuine",
     "gateway": lambda ours, source: "Ipchain-Reason" not in describe_certificate(source.certificate, ours.keys)[1],
     "vouching": vouches,
-    "office": lambda ours, source: not ours.first.verify(source.certificate.certificate),
+    "office": lambda ours, source: not ours.first.certifier.verify(source.certificate.certificate),
 }
 
 
@@ -268,7 +268,7 @@ def test_a_member_cannot_certify_an_entry_under_a_key_that_only_the_entry_names(
     members = ours.first.roster.newest
 
     assert check_certificate(certificate, members, ours.verifier, Chain(), needs_quorum=False) == ENTRY_NOT_SIGNED
-    assert ours.first.verify(certificate) == ENTRY_NOT_SIGNED
+    assert ours.first.certifier.verify(certificate) == ENTRY_NOT_SIGNED
 
 
 @pytest.mark.parametrize(

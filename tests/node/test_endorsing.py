@@ -79,7 +79,7 @@ async def test_an_office_replaces_an_endorsement_that_a_rotation_has_outdated(tm
             em = network.running["EM"]
             await signatures(network, await running.enter_async_context(network.client("EM")), "first", mark(1))
             request = as_endorsed(mark(2))
-            signature = network.running["AU"].office.endorse("EM", "late", request.verb, request.payload)
+            signature = network.running["AU"].office.certifier.endorse("EM", "late", request.verb, request.payload)
 
             async def knows_rotation():
                 return em.office.state.keys.get_rotated_event_key("AU")

@@ -164,8 +164,8 @@ def test_what_left_memory_is_there_for_everybody_who_asks(tmp_path):
             assert len(decisions.chain._blocks) <= 2 * MIN_ENTRIES_IN_MEMORY
             height = office.height
             blocks = list(decisions.chain)
-            certificate = office.certify("mark/3", DAY)
-            assert office.verify(certificate) == ""
+            certificate = office.certifier.certify("mark/3", DAY)
+            assert office.certifier.verify(certificate) == ""
             assert certificate.header == decisions.chain.get_block(4).header
             looked_at = (1, 2, 500, 17, height)
             assert [decisions.decision(at)[0] for at in looked_at] == [blocks[at - 1].batch for at in looked_at]

@@ -156,7 +156,7 @@ async def test_a_skipped_entry_is_neither_acknowledged_nor_certified(tmp_path):
             assert (retry.is_pending, retry.height) == (True, 0)
             assert (await client.read_filing("second")).outcome == "pending"
             assert not (await client.ask(VoucherQuery(height, block.header.digest, index))).voucher
-            assert node.office.certify("mark-1", TODAY).entry.content.reference == "filing"
+            assert node.office.certifier.certify("mark-1", TODAY).entry.content.reference == "filing"
 
             signer = open_signer(tmp_path / "keys/EM", network.consortium, "EM", None, test_keys=True)
             stored_block = node.office.decisions.chain.get_block(height)

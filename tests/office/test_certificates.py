@@ -76,9 +76,11 @@ def certificate(world, code="X00"):
     """Of an entry that shares its block with others, so that its path is not empty."""
     issuing = office(world, code)
     filed = [entry.content for block in issuing.decisions.chain for entry in block.batch.entries]
-    issued = [issuing.certify(decode_action(content.kind, content.payload).right, DAY) for content in filed]
+    issued = [issuing.certifier.certify(decode_action(content.kind, content.payload).right, DAY) for content in filed]
     one = next(one for one in issued if one is not None and len(one.path) > 1)
-    return one.with_voucher("X03", office(world, "X03").vouch(one.header.height, one.header.digest, one.index))
+    return one.with_voucher(
+        "X03", office(world, "X03").certifier.vouch(one.header.height, one.header.digest, one.index)
+    )
 
 
 def reason(world, one, *, members=None, own=None, needs_quorum=False):
@@ -101,7 +103,7 @@ def test_every_office_verifies_what_another_issued_and_asks_nobody(played, model
     one = certificate(world, "X02")
 
     assert one.issuer == "X02"
-    assert {code: office(world, code).verify(one) for code in generate_office_codes(4)} == dict.fromkeys(
+    assert {code: office(world, code).certifier.verify(one) for code in generate_office_codes(4)} == dict.fromkeys(
         generate_office_codes(4), ""
     )
 
@@ -127,7 +129,7 @@ def test_only_pbft_proves_to_a_stranger_that_the_consortium_decided(played):
 
 
 def test_there_is_no_certificate_of_a_right_nobody_filed(played):
-    assert office(played["raft"]).certify("no-such-right", DAY) is None
+    assert office(played["raft"]).certifier.certify("no-such-right", DAY) is None
 
 
 @BOTH
@@ -237,7 +239,7 @@ def test_a_lying_issuer_is_found_out_by_whoever_holds_the_same_height(played, mo
 
     assert reason(world, lie) == ""
     assert reason(world, lie, own=office(world, "X01").decisions.chain) == OTHER_LEDGER
-    assert office(world, "X01").verify(lie) == OTHER_LEDGER
+    assert office(world, "X01").certifier.verify(lie) == OTHER_LEDGER
 
 
 @BOTH

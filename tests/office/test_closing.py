@@ -259,4 +259,4 @@ def test_a_suspended_office_still_certifies():
     harness.decide(batch(harness.signed(A, 1, filing())))
     decide(harness, OUT, 2)
 
-    assert harness.office.certify("mark", DAY) is not None
+    assert harness.office.certifier.certify("mark", DAY) is not None

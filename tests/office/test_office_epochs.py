@@ -86,10 +86,10 @@ def test_a_certificate_of_an_office_that_was_expelled_since_proves_nothing():
     certificate = issue_certificate(
         harness.office.decisions.chain.get_block(1), None, 0, harness.ideal.create_signer(C)
     )
-    assert harness.office.verify(certificate) == ""
+    assert harness.office.certifier.verify(certificate) == ""
 
     adopted(harness, 1, Motion("out", ExpelOffice(C)))
-    assert harness.office.verify(certificate) == ISSUER_UNKNOWN
+    assert harness.office.certifier.verify(certificate) == ISSUER_UNKNOWN
 
 
 def test_an_epoch_begins_above_the_block_that_brings_it():

@@ -12,7 +12,7 @@ from ipchain.identity.roster import Member, Membership
 from ipchain.interop.certificate import NOT_DECIDED, NOT_PROVEN, OTHER_LEDGER, VOUCHER_WRONG, check_certificate
 from ipchain.ledger.chain import Chain
 from ipchain.node.control_messages import decode_certificate
-from ipchain.office import queries
+from ipchain.office.certifier import Certifier
 from ipchain.office.office import Office
 from ipchain.scenario.driver.office_setup import build_office_configs, build_signers_and_verifier
 from tests.support.office.sold_twice import MODELS, SCENARIO, TOLERATE_LIARS, certified, played, scenario_of
@@ -48,8 +48,8 @@ def test_the_certificate_of_a_refused_sale_fails_where_liars_are_tolerated(model
     lies = [lie, replace(lie, vouchers=lie.vouchers * 2), lie.with_voucher(*true.vouchers[1])]
 
     for office in (behind, world.hosts["JP"].office):
-        assert [office.verify(one) for one in lies] == [NOT_PROVEN, VOUCHER_WRONG, VOUCHER_WRONG]
-        assert office.verify(true) == ""
+        assert [office.certifier.verify(one) for one in lies] == [NOT_PROVEN, VOUCHER_WRONG, VOUCHER_WRONG]
+        assert office.certifier.verify(true) == ""
 
 
 @pytest.mark.parametrize("model", MODELS)
@@ -58,9 +58,9 @@ def test_no_honest_member_vouches_for_a_refused_sale_or_believes_it_against_its_
     lie = certified(world, "refused-sale", ("EM", "US", "AU"))
     honest, height, block = world.hosts["JP"].office, lie.header.height, lie.header.digest
 
-    assert honest.vouch(height, block, lie.index) == honest.verify(lie) == OTHER_LEDGER
-    assert honest.vouch(height - 1, block, 0) == honest.vouch(height, block, 99) == OTHER_LEDGER
-    assert honest.vouch(0, block, 0) == honest.vouch(99, block, 0) == "not-listed"
+    assert honest.certifier.vouch(height, block, lie.index) == honest.certifier.verify(lie) == OTHER_LEDGER
+    assert honest.certifier.vouch(height - 1, block, 0) == honest.certifier.vouch(height, block, 99) == OTHER_LEDGER
+    assert honest.certifier.vouch(0, block, 0) == honest.certifier.vouch(99, block, 0) == "not-listed"
 
 
 def test_vouchers_count_by_voting_power():
@@ -91,8 +91,8 @@ def test_a_certificate_of_the_release_is_on_the_ledger_and_proves_no_outcome(nam
     raw = bytes.fromhex(RELEASED[name])
     certificate, office = decode_certificate(raw), stranger(name.split()[0], "ed25519")
 
-    assert office.verify(certificate) == NOT_PROVEN
-    assert office.verify(replace(certificate, index=7)) == "entry-not-in-block"
+    assert office.certifier.verify(certificate) == NOT_PROVEN
+    assert office.certifier.verify(replace(certificate, index=7)) == "entry-not-in-block"
 
 
 @pytest.mark.parametrize("model", MODELS)
@@ -112,10 +112,10 @@ def test_an_issuer_that_is_alone_waits_for_a_second_member_where_liars_are_toler
 
 
 def test_a_false_voucher_is_left_out(monkeypatch):
-    def spoils(office, height, block, index, honest=Office.vouch):
-        return honest(office, height, block, index) if office._me == "US" else bytes(64)
+    def spoils(certifier, height, block, index, honest=Certifier.vouch):
+        return honest(certifier, height, block, index) if certifier._me == "US" else bytes(64)
 
-    monkeypatch.setattr(queries.Office, "vouch", spoils)
+    monkeypatch.setattr(Certifier, "vouch", spoils)
 
     assert events(played("pbft", CERTIFY).trace, CertificateChecked)[0][1].valid
 

@@ -12,8 +12,8 @@ from ipchain.foundation.trace import BlockCommitted, CertificateIssued, EntrySki
 from ipchain.interop.certificate import NOT_PROVEN, issue_certificate
 from ipchain.interop.consortium_keys import check_certificate_file
 from ipchain.ledger.block import Batch
+from ipchain.office.certifier import Certifier
 from ipchain.office.mempool import Mempool
-from ipchain.office.office import Office
 from ipchain.report.data.measured import gather_measurements
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.loader import parse
@@ -132,13 +132,13 @@ def test_the_offline_verifier_rejects_a_certificate_of_the_skipped_position(monk
     (honest,) = export_certificates(scenario, "nova")
     assert check_certificate_file(honest.file, honest.keys) == ""
 
-    def certify_first_position(office, *_):
+    def certify_first_position(certifier, *_):
         entry = honest.file.certificate.entry
-        blocks = map(office.decisions.chain.get_block, range(1, honest.file.certificate.header.height))
+        blocks = map(certifier._decisions.chain.get_block, range(1, honest.file.certificate.header.height))
         block = next(block for block in blocks if entry in block.batch.entries)
-        _, proof = office.decisions.decision(block.header.height)
-        return issue_certificate(block, proof, block.batch.entries.index(entry), office._own_entries.signer)
+        _, proof = certifier._decisions.decision(block.header.height)
+        return issue_certificate(block, proof, block.batch.entries.index(entry), certifier._own_entries.signer)
 
-    monkeypatch.setattr(Office, "certify", certify_first_position)
+    monkeypatch.setattr(Certifier, "certify", certify_first_position)
     (early,) = export_certificates(scenario, "nova")
     assert check_certificate_file(early.file, early.keys) == NOT_PROVEN

@@ -200,7 +200,7 @@ class Refoundings:
         payload = encode(Refounding(blocks[-1].header.digest if blocks else GENESIS, act.members))
         signatures = {}
         for code in signers:
-            if signature := copies[code].endorse(act.at_office, step, REFOUND, payload):
+            if signature := copies[code].certifier.endorse(act.at_office, step, REFOUND, payload):
                 signatures[code] = signature
         if len(signatures) < clause.needed:
             return "too-few-signers"

@@ -172,7 +172,7 @@ def test_an_old_entry_is_certified_under_the_new_keys(model, monkeypatch):
     office = played(model, monkeypatch).hosts["X01"].office
     offices = generate_office_codes(4)
     entry = next(entry.content for block in office.decisions.chain for entry in block.batch.entries)
-    old = office.certify(decode_action(entry.kind, entry.payload).right, date(2026, 1, 1))
+    old = office.certifier.certify(decode_action(entry.kind, entry.payload).right, date(2026, 1, 1))
     renewed = signers(offices, 1)
     new = replace(old, signature=renewed["X01"].sign(PURPOSE, old.header.digest))
     for one in ("X01", "X02"):

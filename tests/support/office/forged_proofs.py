@@ -107,7 +107,7 @@ def _certificates(draw):
         chain.get_block(height), quorum, draw.below(len(chain.get_block(height).batch.entries)), signer
     )
     for office in OFFICES[:2]:
-        voucher = world.hosts[office].office.vouch(height, honest.header.digest, honest.index)
+        voucher = world.hosts[office].office.certifier.vouch(height, honest.header.digest, honest.index)
         honest = honest.with_voucher(office, voucher)
     header = replace(honest.header, state_root=bytes(32))
     signature = signer.sign(proof.PURPOSE, header.digest)
