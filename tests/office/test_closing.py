@@ -12,8 +12,8 @@ from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import Ballot, CloseVote, Motion, Notice, ReadmitOffice, SuspendOffice
 from ipchain.governance.periods import MEAN_MONTH_US, NO_DATES
 from ipchain.office.messages import SubmissionRecord
-from ipchain.office.obligations import CLOSE_TURN_US
-from ipchain.office.office import CLOSE_TIMER, REVIEW_TIMER
+from ipchain.office.obligations import CLOSE_TIMER, CLOSE_TURN_US
+from ipchain.office.office import REVIEW_TIMER
 from ipchain.office.state import encode_request
 from tests.support.office import office_harness
 from tests.support.office.office_harness import (

@@ -32,7 +32,7 @@ from ipchain.governance.motions import (
 )
 from ipchain.governance.reasons import REASONS
 from ipchain.ledger.transaction import Transaction
-from ipchain.office.office import Office
+from ipchain.office.obligations import VoteCloser
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run_without_metrics
 from tests.support.mutants.mutant import edited
@@ -189,7 +189,7 @@ def test_a_vote_that_no_office_closes_is_caught(monkeypatch):
     scenario = load(f"duration: 3 min\noffices: [EM, JP, US, KR]\nsteps:\n{proposal}")
     assert list_violations(scenario) == []
 
-    monkeypatch.setattr(Office, "_close_vote", lambda *_: ())
+    monkeypatch.setattr(VoteCloser, "close", lambda *_: ())
     assert list_violations(scenario) == ["registers-agree-after-faults"]
 
 
