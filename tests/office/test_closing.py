@@ -12,8 +12,8 @@ from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import Ballot, CloseVote, Motion, Notice, ReadmitOffice, SuspendOffice
 from ipchain.governance.periods import MEAN_MONTH_US, NO_DATES
 from ipchain.office.messages import SubmissionRecord
-from ipchain.office.obligations import CLOSE_TURN_US
-from ipchain.office.office import CLOSE_TIMER, REVIEW_TIMER
+from ipchain.office.obligations import CLOSE_TIMER, CLOSE_TURN_US
+from ipchain.office.office import REVIEW_TIMER
 from ipchain.office.state import encode_request
 from tests.support.office import office_harness
 from tests.support.office.office_harness import (
@@ -259,4 +259,4 @@ def test_a_suspended_office_still_certifies():
     harness.decide(batch(harness.signed(A, 1, filing())))
     decide(harness, OUT, 2)
 
-    assert harness.office.certify("mark", DAY) is not None
+    assert harness.office.certifier.certify("mark", DAY) is not None
