@@ -133,7 +133,7 @@ def test_every_chapter_works_as_printed(tmp_path):
 
 @pytest.mark.broad
 def test_the_commands_for_working_groups_work_as_printed(tmp_path):
-    follow(read_chapter("working-group"), tmp_path)
+    follow(read_chapter("working-group"), tmp_path, "priority-outage.ipchain.yaml")
 
     assert (tmp_path / "briefing.html").exists()
 
