@@ -11,7 +11,7 @@ from ipchain.analysis.checkers.judge import show_events
 from ipchain.analysis.checkers.ledger.ledgers import DurabilityGuarantee
 from ipchain.analysis.metrics.replicas import measure_divergence, measure_staleness
 from ipchain.foundation.trace import EntriesRepeated, EntryExecuted, Sent
-from ipchain.foundation.trace.copies import expand_copies
+from ipchain.foundation.trace.copies import Copies, expand_copies
 from ipchain.office.executed_block import BlockExecuted
 from ipchain.report.run_folder import read_run
 from ipchain.simulator.runner import run
@@ -48,6 +48,22 @@ def test_a_short_trace_gives_the_events_verdicts_and_figures_of_the_full_one(sho
     assert (short.verdicts, short.measurements) == (full.verdicts, full.measurements)
     assert measure_staleness(short.trace, offices) == measure_staleness(full.trace, offices)
     assert measure_divergence(short.trace, offices, 1_000) == measure_divergence(full.trace, offices, 1_000)
+
+
+def test_no_default_checker_or_metric_needs_each_copy(monkeypatch):
+    """One such reader has the trace written out for every office, which slows down a large consortium."""
+    expand = Copies.expand
+    expanded_offices = set()
+
+    def note_and_expand(copies, now):
+        expanded_offices.add(copies.office)
+        return expand(copies, now)
+
+    monkeypatch.setattr(Copies, "expand", note_and_expand)
+    result = run(SHORT)
+    assert result.ok
+    assert result.measurements
+    assert expanded_offices == {"QU"}  # `divergence` follows the office that lags
 
 
 def test_sharing_whole_blocks_leaves_the_trace_as_it_is(short):
