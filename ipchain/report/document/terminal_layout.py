@@ -304,8 +304,8 @@ def _render_rows(
     for column, width in zip(columns, used_widths, strict=True):
         grid.add_column(width=width, justify=column.justify, no_wrap=True, vertical="bottom" if are_headings else "top")
         grid.add_column(width=table.gap)
-    for row in wrapped_rows:
-        grid.add_row(*(cell for lines in row for cell in (Text("\n").join(lines), "")))
+    for row in wrapped_rows:  # a plain string as the gap would make Rich load its table of emoji
+        grid.add_row(*(cell for lines in row for cell in (Text("\n").join(lines), Text())))
 
     console = _create_layout_console()
     for segments in console.render_lines(grid, console.options, pad=False):
