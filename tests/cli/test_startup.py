@@ -259,6 +259,7 @@ NEEDED_BY_FEW_RUNS = {
     "ipchain.analysis.checkers.governance.rules_in_force",
     "ipchain.analysis.checkers.ledger.linearizability",
     "ipchain.office.adversary.forger",
+    "ipchain.rights.register_files.cells",
     "ipchain.simulator.comparisons",
     "tomllib",
 }

@@ -9,7 +9,7 @@ import msgspec
 
 from ipchain.report.answers.model import PortfolioRow, QuestionReply
 from ipchain.rights.register_files.records import TAKE
-from ipchain.scenario.completing.imported_names import build_party_resolver
+from ipchain.scenario.data.offices import build_party_resolver
 from ipchain.scenario.sections.holdings import Holdings, write_holdings_lines
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import format_date, join_clauses, join_with_and, make_literal_clause, question_clause

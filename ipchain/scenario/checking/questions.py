@@ -18,7 +18,7 @@ from ipchain.scenario.changes import InvalidChange, ScenarioReloader, parse_chan
 from ipchain.scenario.checking.metric_parts import check_fault_and_message_kind
 from ipchain.scenario.checking.references import check_name_exists, may_be_division, report_absent_office
 from ipchain.scenario.completing.guarantees import list_built_in_guarantees
-from ipchain.scenario.completing.imported_names import build_party_resolver
+from ipchain.scenario.data.offices import build_party_resolver
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.modes.table import find_problems
 from ipchain.scenario.modes.uses import find_metric_use

@@ -31,13 +31,9 @@ from ipchain.rights.register_files.records import (
 )
 from ipchain.rights.register_files.row_counts import is_tolerated_loss
 from ipchain.scenario.checking.references import find_divided_rights, may_be_division
-from ipchain.scenario.completing.imported_names import (
-    build_party_resolver,
-    convert_records,
-    describe_omissions,
-    name_imported_right,
-)
+from ipchain.scenario.completing.imported_names import convert_records, describe_omissions, name_imported_right
 from ipchain.scenario.data.mapping_file import with_mapping
+from ipchain.scenario.data.offices import build_party_resolver
 from ipchain.scenario.data.parsed_registers import ParsedRegister, RegisterSource, find_stored_register, identify_source
 from ipchain.scenario.files import ScenarioSource, UnreadableFile
 from ipchain.scenario.model import Scenario

@@ -15,7 +15,6 @@ from ipchain.problems import truncate
 from ipchain.rights import clauses
 from ipchain.rights.actions import HeldLicence, HeldPledge, Holding, Particulars
 from ipchain.rights.calendar import day_after, day_before
-from ipchain.rights.earlier_marks import normalise_mark
 from ipchain.rights.extracts import UNKNOWN_OFFICE
 from ipchain.rights.importing import find_covered_parts
 from ipchain.rights.law import OfficeLaw
@@ -23,26 +22,11 @@ from ipchain.rights.legal_profile import Kind, collect_regions
 from ipchain.rights.lifecycle import PHASE, Phase, State
 from ipchain.rights.register_files.cells import name_right
 from ipchain.rights.register_files.records import EarlierFiling, ParsedRight
-from ipchain.scenario.data.offices import Party
 
 
 def name_imported_right(office: str, record: ParsedRight, number: str = "") -> RightId:
     """Return the full name of a right in this office's register, or the name it would have under another `number`."""
     return RightId(f"{office}-{name_right(record.kind, number or record.number)}")
-
-
-def build_party_resolver(parties: Iterable[Party]) -> Callable[[str], PartyId]:
-    """Build a function from a name in a file to a party id. It ignores case, spacing and the suffix `(invented)`."""
-    ids_by_name = {_normalise_name(party.name): party.id for party in parties}
-    ids = {party.id for party in parties}
-
-    def resolve_party(name: str) -> PartyId:
-        if party_id := ids_by_name.get(_normalise_name(name)):
-            return party_id
-        # A stranger whose name is the id of a party must not become that party.
-        return PartyId(f"{name} (imported)" if name in ids else name)
-
-    return resolve_party if ids else PartyId
 
 
 def convert_records(
@@ -228,7 +212,3 @@ def _name_earlier_filing(
 
 def _to_ordinal(day: date | None) -> int:
     return day.toordinal() if day else 0
-
-
-def _normalise_name(name: str) -> str:
-    return normalise_mark(name.removesuffix("(invented)"))

@@ -24,8 +24,7 @@ from ipchain.rights.lifecycle import Phase
 from ipchain.rights.register_files.records import ParsedRight
 from ipchain.rights.treaty_states import EPC_STATES, EPO
 from ipchain.scenario.completing.country_names import find_country_name
-from ipchain.scenario.completing.imported_names import build_party_resolver
-from ipchain.scenario.data.offices import is_real_office, load_profile
+from ipchain.scenario.data.offices import build_party_resolver, is_real_office, load_profile
 from ipchain.scenario.model import Scenario
 from ipchain.simulator.facts.run_registers import RunRegisters
 
