@@ -25,7 +25,7 @@ from ipchain.rights.royalties import add_royalty, keeps_royalty
 from ipchain.rights.ruling import Entered
 
 UNRECORDABLE: Final = frozenset({"licence-not-recordable", "sublicence-not-recordable"})
-"""The refusals that come last, and so imply that nothing is wrong with the contract."""
+"""The refusals that concern what an office records, and not the contract."""
 
 
 class RefusedRequest(Struct, frozen=True):
@@ -142,7 +142,7 @@ def _add_licence(request: RefusedRequest, family: dict[RightId, Right], laws: Ma
 
 
 def find_head_licence(act: RecordedAct, right: Right | None) -> Licence | None:
-    """Find the licence under which a refused sub-licence is granted: the best of those that cover it, if any does."""
+    """Find the licence under which a refused sub-licence is granted, preferring one that covers all of it."""
     licence = _build_licence(act.action, act) if isinstance(act.action, License) else None
     if right is None or licence is None or any(party == licence.licensor for party, _, _ in act.owners):
         return None
