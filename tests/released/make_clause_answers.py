@@ -1,6 +1,7 @@
 """Write the missing answers in `clause_cases/`, with the code of the release that introduced their edition.
 
 From the repository's root: `PYTHONPATH=CHECKOUT:. python tests/released/make_clause_answers.py`.
+Remove `tests/` from that checkout first: otherwise its cases are read instead of these.
 """
 
 import json
