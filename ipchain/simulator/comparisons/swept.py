@@ -286,8 +286,16 @@ def resolve_cell_filter(scenario: Scenario, text: str) -> str:
     variants = all_variants.get(axis) if isinstance(all_variants, dict) else None
     if not isinstance(variants, dict):
         return text
-    names = [name for name, data in variants.items() if (path, value) in _flatten(axis, data, joins_lists=True)]
+    names = [name for name, data in variants.items() if (path, value) in _list_settings(axis, data)]
     return f"{axis}={names[0]}" if len(names) == 1 else text
+
+
+def _list_settings(axis: str, data: YamlData) -> list[tuple[str, str]]:
+    """List the paths and values of a variant. The path into a list of one may leave out its item, as `load.rate`."""
+    settings = list(_flatten(axis, data, joins_lists=True))
+    if isinstance(data, list) and len(data) == 1:
+        settings += _flatten(axis, data[0], joins_lists=True)
+    return settings
 
 
 def _find_labelled_path(scenario: Scenario, label: str) -> str | None:

@@ -174,6 +174,14 @@ def test_the_setting_of_a_fault_has_a_short_label(path, other, label):
     assert label_setting(path, {}, [path, other]) == label
 
 
+@pytest.mark.parametrize("key", ["load.rate", "load.0.rate"])
+def test_a_setting_of_the_only_load_selects_its_option_as_the_file_spells_it(key, tmp_path):
+    path = tmp_path / "rates.ipchain.yaml"
+    path.write_text(f"{BASE}sweep: {{load.rate: [1/s, 5/s]}}\n")
+
+    assert resolve_cell_filter(load(str(path)), f"{key}=5/s") == "load=5-s"
+
+
 @pytest.mark.slow
 def test_a_short_label_selects_its_option(tmp_path, monkeypatch):
     path = tmp_path / "slow.ipchain.yaml"
