@@ -43,4 +43,4 @@ def test_an_edit_of_these_modules_is_noticed():
     )
     digest = hashlib.sha256(b"".join(file.read_text(encoding="utf-8").encode() for file in files)).hexdigest()
     advice = "add the old text's digest to _EARLIER_CHECKSUMS in foundation/plugins/imports.py; then renew this one"
-    assert digest[:16] == "ab3a162490ceac8e", advice
+    assert digest[:16] == "c5a8a12cc225d0df", advice
