@@ -123,7 +123,7 @@ def test_the_line_has_the_places_the_days_and_the_requests():
     facts = RunFacts(run_sale())
     (line,) = list_interoperability_lines(facts)
     assert line.endswith("effective in EM and JP, not GB, effect unknown in QA, effect took up to 60 days; 4 requests")
-    assert re.search("转让在 EM 和 JP 生效.GB 未生效.在 QA 效力未知", list_interoperability_lines(facts, "zh")[0])
+    assert re.search("转让在 EM 和 JP 生效.在 GB 未生效.在 QA 效力未知", list_interoperability_lines(facts, "zh")[0])
 
 
 @pytest.mark.parametrize(

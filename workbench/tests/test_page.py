@@ -16,6 +16,7 @@ from tests.support.workbench.checks import (
     add_from_the_menu,
     differences_from_native,
     downloaded,
+    rewrite,
     text_of,
     verdict_as_native,
 )
