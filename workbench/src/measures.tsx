@@ -77,8 +77,8 @@ function MeasureTile({ measure }: { measure: Measure }) {
     <li data-measure={tile.key} data-ledger={tile.ledger} class={change ? "changed-measure" : undefined}>
       <b class={tile.has_value && !isGone ? undefined : "none"}>{formatValue(measure)}</b>{" "}
       {hasFailed && <span class="broken">✕ {say("limit-failed")} </span>}
-      {change && <span class="earlier">{change} </span>}
       <small>{localise(tile.label)}</small>
+      {change && <span class="earlier"> {change}</span>}
     </li>
   );
 }
