@@ -222,7 +222,9 @@ export function chooseInitialValue(
 /** Initial values for the keys that are required or in the sentence. A dealing goes from the owner to somebody else. */
 function chooseInitialGroup(story: Story, word: string, group: Group): Mapping {
   // A recordal begins as that of an assignment; a new name makes it a change of name.
-  const variantKeys = word === "record" ? [] : group.keys;
+  // A flag marks an exception, such as a challenge that is withdrawn instead of decided.
+  const isFlag = ({ shape }: Key) => shape.is === "scalar" && shape.kind === "yes-no";
+  const variantKeys = word === "record" ? [] : group.keys.filter((key) => !isFlag(key));
   const variant = variantKeys.map(({ key }) => lookUp("sentences", `${word}.${key}`)).find(Boolean);
   const sentence = variant ?? lookUp("sentences", word) ?? "";
   const canFill = (name: string) => group.keys.some((key) => key.key === name && chooseInitialValue(story, key) !== "");

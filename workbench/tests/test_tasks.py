@@ -12,6 +12,7 @@ from tests.support.workbench.tasks import (
     drop_a_register,
     get_advice,
     give_a_step_its_day,
+    let_a_court_undo_a_forged_sale,
     open_a_shared_link,
     switch_off_the_partition_then_the_dating_rule,
 )
@@ -23,6 +24,7 @@ BY_MOUSE_IN_CI = (
     drop_a_register,
     get_advice,
     give_a_step_its_day,
+    let_a_court_undo_a_forged_sale,
     open_a_shared_link,
     switch_off_the_partition_then_the_dating_rule,
 )
