@@ -195,6 +195,9 @@ def _collect_sold_territory(run: RunFacts, step: Step, entry: _RefusedEntry) -> 
     """Name the step's offices whose part an assignment had taken from the right, and the buyers. Empty if none."""
     step_offices = {step.office, *(getattr(step.act, "territory", None) or ())}
     missing_offices = step_offices.difference(entry.earlier_changes[-1].after.list_registers())
+    if not missing_offices:
+        return {}
+
     buyer_by_office: dict[OfficeId, PartyId] = {}
     for change in entry.earlier_changes:
         sale = run.steps.get(run.law.get_contract_step_id(change.entry.reference))
