@@ -77,7 +77,9 @@ def test_too_few_seeds_are_reported_with_a_number_that_suffices(cells, min_p, ne
     sentence = wording("compared.too-few-seeds", seeds=6, p=min_p, needed=needed)
     assert list_shortfalls(summary) == [sentence]
     assert sentence in print_results(summary, verbose=1)
-    assert wording("comparison-view.too-few-seeds", seeds=6, needed=needed) in " ".join(print_results(summary, 0))
+    short_output = " ".join(print_results(summary, 0))
+    assert wording("comparison-view.too-few-seeds", seeds=6, needed=needed) in short_output
+    assert not pattern("comparison-view.not-significant").search(short_output)
     assert f"{min(row.adjusted_p for row in summary.metrics[0].differences):.3f}" == min_p
 
     enough = plant(needed, cells)

@@ -66,10 +66,10 @@ class Evidence:
         if self._significance[series.summary.name, difference.cell, difference.baseline]:
             return ""
 
-        text = self._say("comparison-view.not-significant", baseline=self.name_baseline())
-        if self._shortfall:
-            seeds, needed = self._shortfall.seeds, self._shortfall.seeds_needed
-            text = self._words.sentences(text, self._say("comparison-view.too-few-seeds", seeds=seeds, needed=needed))
+        if shortfall := self._shortfall:
+            text = self._say("comparison-view.too-few-seeds", seeds=shortfall.seeds, needed=shortfall.seeds_needed)
+        else:
+            text = self._say("comparison-view.not-significant", baseline=self.name_baseline())
         self._view.notes.add(text, _NOT_SIGNIFICANT)
         return _NOT_SIGNIFICANT
 
