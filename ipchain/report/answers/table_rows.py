@@ -234,7 +234,7 @@ def list_owner_rows(run: RunFacts, reply: QuestionReply) -> Iterator[Jurisdictio
         right = run.law.state.rights[right_id]
         for office, owners in find_owners_in_law(run, right, list(title["in_law"])).items():
             is_shared_office = sum(office in other["in_law"] for other in titles.values()) > 1
-            details = [on_rights.describe_burdens_at(run, right, office)]
+            details = [on_rights.describe_burdens(run, right, [office])]
             if isinstance(owners, str):
                 value = case_clause(owners)
                 ground = _explain_open_title(run, right, office, owners)
