@@ -131,7 +131,7 @@ def test_a_missing_right_is_explained():
     backdated = run_steps(
         {"jump": "1 year"}, FILING | {"received_on": "2026-03-02"}, dated_by={"model": "receipt", "at_most": "7 days"}
     )
-    assert ask(backdated, owner="nova").answer.en == "The application for NOVA was refused by DPMA."
+    assert ask(backdated, owner="nova").answer.en == "The application for NOVA at DPMA was refused."
 
 
 def test_marks_with_the_same_words_are_told_apart_without_ids():

@@ -123,7 +123,7 @@ def test_of_many_options_the_closest_to_the_bound_is_shown_and_verbose_shows_all
             "  - register: {right: pump, kind: patent, at_office: EM, owner: Cy}\n",
             [
                 ("nova", "EM GB JP", "yes", "Ann"),
-                ("pump", "", 'the application for the patent "pump" was refused by EUIPO', ""),
+                ("pump", "", 'the application for the patent "pump" at EUIPO was refused', ""),
             ],
         ),
         (
