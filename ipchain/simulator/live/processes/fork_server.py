@@ -10,6 +10,7 @@ Ctrl-C reaches neither it nor its processes.
 import asyncio
 import gc
 import os
+import select
 import shutil
 import signal
 import sys
@@ -18,8 +19,9 @@ import traceback
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
+from io import BufferedReader
 from pathlib import Path
-from typing import IO, Final, NoReturn
+from typing import Final, NoReturn, cast
 
 from msgspec import json, msgpack
 
@@ -62,18 +64,34 @@ class ForkServer:
         self._ledgers = {name: _LedgerConfig(setup, layout, name) for name, setup in self._setups.items()}
         self._alive: set[int] = set()
 
+    def serve(self, requests: BufferedReader) -> None:
+        """Fork a process for each request, and report each exit, until the input closes."""
+        exit_signals = _open_signal_pipe(signal.SIGCHLD)
+        partial_line = b""
+        while True:
+            readable, _, _ = select.select([exit_signals, requests.fileno()], [], [])
+            if exit_signals in readable:
+                os.read(exit_signals, select.PIPE_BUF)
+                self.reap()
+                continue
+
+            data = requests.read1()
+            if not data:
+                return
+            *lines, partial_line = (partial_line + data).split(b"\n")
+            for line in lines:
+                self.spawn(json.decode(line, type=SpawnRequest | RelayerRequest))
+
     def spawn(self, request: SpawnRequest | RelayerRequest) -> None:
-        """Fork a process. SIGCHLD is blocked so that its start is reported before its exit."""
-        signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGCHLD})
+        """Fork a process."""
         pid = os.fork()
         if not pid:
             _run_and_exit(lambda: self._run(request))
         self._alive.add(pid)
         _report("spawned", pid)
-        signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
 
-    def reap(self, *_: object) -> None:
-        """Report the processes that have exited. The handler is reentrant."""
+    def reap(self) -> None:
+        """Report the processes that have exited."""
         while self._alive:
             try:
                 pid, status = os.waitpid(-1, os.WNOHANG)
@@ -86,7 +104,6 @@ class ForkServer:
 
     def close(self) -> None:
         """Kill all processes and remove the folder of the run."""
-        signal.signal(signal.SIGCHLD, signal.SIG_DFL)
         for pid in self._alive:
             os.kill(pid, signal.SIGKILL)
         for pid in self._alive:
@@ -99,7 +116,7 @@ class ForkServer:
     def _run(self, request: SpawnRequest | RelayerRequest) -> None:
         """Run an office or a relayer in the forked process."""
         signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-        signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGCHLD})
+        signal.set_wakeup_fd(-1)
         if isinstance(request, SpawnRequest):
             self._ledgers[request.ledger].run_office(request)
         else:
@@ -168,6 +185,19 @@ class _LedgerConfig:
         self._layout.get_missed_events_file(office).write_bytes(msgpack.encode([pack_event(event) for event in events]))
 
 
+def _open_signal_pipe(number: signal.Signals) -> int:
+    """Return a descriptor that becomes readable when this signal arrives.
+
+    A handler alone is not enough: if the signal arrives just before a blocking call, Python runs the handler only after
+    that call, which may never return.
+    """
+    read_end, write_end = os.pipe()
+    os.set_blocking(write_end, False)
+    signal.set_wakeup_fd(write_end, warn_on_full_buffer=False)
+    signal.signal(number, lambda *_: None)  # only a signal with a handler is written to the pipe
+    return read_end
+
+
 def _redirect_output(path: Path) -> int:
     """Append the output of this process to a file, and return its descriptor."""
     log = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_APPEND, 0o600)
@@ -196,26 +226,24 @@ def _run_and_exit(work: Callable[[], None]) -> NoReturn:
 
 
 def _report(keyword: str, *values: str | int) -> None:
-    """Write one short line atomically, which is safe in a signal handler."""
+    """Write one line to the run, unbuffered."""
     # If the run was killed, its relayers exit while the server cleans up. That must not interrupt it.
     with suppress(BrokenPipeError):
         os.write(1, " ".join(map(str, (keyword, *values))).encode() + b"\n")
 
 
-def main(requests: IO[bytes]) -> None:
-    """Serve requests until the input closes."""
+def main(requests: BufferedReader) -> None:
+    """Read the layout, and serve the requests. The client sends none before the report `ready`."""
     server = ForkServer(json.decode(requests.readline(), type=RunLayout))
-    signal.signal(signal.SIGCHLD, server.reap)
     # Keep the collector from writing to pages that the forks share.
     gc.collect()
     gc.freeze()
     _report("ready")
     try:
-        for line in requests:
-            server.spawn(json.decode(line, type=SpawnRequest | RelayerRequest))
+        server.serve(requests)
     finally:
         server.close()
 
 
 if __name__ == "__main__":
-    main(sys.stdin.buffer)
+    main(cast("BufferedReader", sys.stdin.buffer))
