@@ -28,6 +28,7 @@ from ipchain.interop.consortium_keys import (
 )
 from ipchain.node.control_client import ControlClient, OfficeGone, RequestRefused, connect
 from ipchain.node.freshness import Freshness, NotCurrent
+from ipchain.office.mempool import NOT_ADMITTED
 from ipchain.office.queries import VoucherQuery
 from ipchain.problems import truncate
 
@@ -44,6 +45,17 @@ _ATTEMPTS: Final = 3
 
 class NothingToCertify(UsageError):
     """The office has no such right or goods, or no key to sign with."""
+
+
+class NotAdmitted(RequestRefused, ComputerError):
+    """The office only follows the ledger, so no verifier would accept its signature. A gateway passes on the reason."""
+
+    def __init__(self, office: OfficeId) -> None:
+        super().__init__(
+            NOT_ADMITTED,
+            f"{office} is not admitted yet, so it cannot issue certificates; ask a member, or repeat this once "
+            f"{office} has the block that admits it",
+        )
 
 
 async def fetch_freshness(data: Path, *, require_current: bool) -> Freshness:
@@ -74,14 +86,22 @@ async def request_certificate(data: Path, right: str, goods: str = "") -> tuple[
 async def _issue_with_vouchers(data: Path, right: str, goods: str) -> tuple[CertificateFile, ConsortiumKeys]:
     """Get a certificate with the local members' vouchers, and the keys from before its first signature."""
     async with _connect_with_timeout(data) as issuer:
+        office = (await issuer.standing()).office
         keys = parse_keys_file(await issuer.keys_file())
         text = await issuer.certificate_file(RightId(right), datetime.now(UTC).date(), goods)
+    if not _was_ever_member(office, keys):
+        raise NotAdmitted(office)
     if not text:
         goods_clause = f"goods '{truncate(goods)}' under " if goods else ""
         raise NothingToCertify(
             f"the office in {data} has no {goods_clause}right '{truncate(right)}', or no key to sign with"
         )
     return await _collect_vouchers(read_certificate(text), keys, data), keys
+
+
+def _was_ever_member(office: OfficeId, keys: ConsortiumKeys) -> bool:
+    was_validator = any(office in validators.weights for validators in keys.members)
+    return was_validator or office in keys.other_members or office in keys.former_other_members
 
 
 async def _collect_vouchers(file: CertificateFile, keys: ConsortiumKeys, data: Path) -> CertificateFile:

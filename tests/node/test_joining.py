@@ -102,3 +102,23 @@ def test_a_newcomers_recording_replays_across_its_admission_and_its_register_is_
         (recording,) = (path for path in (tmp_path / "recordings").rglob("*") if path.is_file())
         growing.run(f"replay {recording}")
     assert any("KELVA" in path.read_text() for path in (tmp_path / "exported").rglob("*.*"))
+
+
+@pytest.mark.broad
+def test_a_candidate_refuses_to_certify_until_it_is_admitted(tmp_path):
+    certify = "certify network/offices/PT --right kept"
+    with start_growing_network(tmp_path, "raft", ["EM"]) as growing:
+        growing.run("node file EM register right=kept kind=trade-mark owner=ann")
+        card = growing.add("PT")
+        growing.restart_in_turn(["EM"])
+        growing.start_candidate("PT")
+        growing.run_until_success("node show PT kept")
+
+        refusal = growing.run(certify, 4).stderr
+        assert "PT is not admitted yet" in refusal
+        assert "ask a member" in refusal
+        assert not list(tmp_path.glob("PT-kept.*"))
+        assert growing.network.gateways["PT"].get("/certificates/kept").code == (503, "not-admitted")
+
+        growing.hold_vote("admit PT", ["EM"], f"--card {card}")
+        growing.run_until_success(certify)
