@@ -122,3 +122,35 @@ def test_a_candidate_refuses_to_certify_until_it_is_admitted(tmp_path):
 
         growing.hold_vote("admit PT", ["EM"], f"--card {card}")
         growing.run_until_success(certify)
+
+
+@pytest.mark.broad
+@pytest.mark.parametrize(("model", "founders"), [("raft", FOUNDERS[:1]), ("hotstuff", FOUNDERS)])
+def test_a_candidate_that_has_changed_a_key_starts_over_with_a_new_card(model, founders, tmp_path):
+    file = "network/consortium.yaml"
+    home = "network/offices/PT"
+    with start_growing_network(tmp_path, model, founders) as growing:
+        network = growing.network
+        growing.add("PT")
+        growing.run(
+            f"node rotate PT consensus --keys {home}/keys --recovery {home}/keys --consortium {file} --test-keys"
+        )
+        growing.run(f"consortium renew {file} PT-consensus-change.yaml --after 0")
+        growing.restart_in_turn(founders)
+        growing.start_candidate("PT")
+        growing.run_until_success("node file EM register right=kept kind=trade-mark owner=ann --reference kept")
+        growing.run_until_success("node show PT kept")
+        candidate = network.processes.pop("PT")  # so that it starts with --new
+        candidate.kill()
+        candidate.wait()
+        for folder in ("keys", "data"):
+            shutil.rmtree(tmp_path / home / folder)
+
+        card = growing.add("PT", "--force")
+        growing.restart_in_turn(founders)
+        growing.start_candidate("PT")
+        growing.hold_vote("admit PT", founders, f"--card {card}")
+        growing.run_until_success("node import PT marks.csv")
+        growing.restart_in_turn([*founders, "PT"])
+        growing.run_until_success("node file PT register right=later kind=trade-mark owner=ann --reference later")
+        growing.run_until_success("certify network/offices/PT --right kept --force")

@@ -24,7 +24,7 @@ from ipchain.ledger.transaction import Transaction, sign
 from ipchain.node.config import configure_for_deployment
 from ipchain.node.keys import build_consortium, make_keys, read_consortium, renew_consortium, write_consortium
 from ipchain.node.keys.cards import Card
-from ipchain.node.keys.consortium import add_office, format_consortium, parse_consortium
+from ipchain.node.keys.consortium import add_office, format_consortium, move_renewal, parse_consortium
 from ipchain.node.keys.event_keys import EventKeys
 from ipchain.node.local_network.folder import BrokerPlacement, list_local_offices, set_up_network
 from ipchain.node.local_network.state import write_state
@@ -332,7 +332,8 @@ def test_one_renewal_replaces_the_stores_of_a_founder_and_a_candidate(founding):
         (build_card("EM"), False, "EM has been in the file since the founding"),
         (build_card("EM", 5), True, "node rotate"),
         (build_card("EE", 5), False, "--force"),
-        (build_card("AU", 5), True, "node rotate"),
+        (build_card("AU", 5), False, "--force"),
+        (build_card("AU", 1), True, "already has a key"),
         (replace(build_card("EM"), office="PT"), False, "already has a key"),
         (build_card("ZZ"), False, "does not know the office ZZ"),
     ],
@@ -342,6 +343,51 @@ def test_a_card_that_does_not_fit_is_refused(founding, card, replaces, cause):
 
     with pytest.raises(UsageError, match=cause):
         add_office(file, card, replaces=replaces)
+
+
+@pytest.mark.parametrize(
+    "change",
+    [rotate("EE", KeyRole.EVENT), replace_store("EE"), revoke("EE", FOUNDERS[:2])],
+    ids=["rotate", "new store", "revoke"],
+)
+def test_a_new_card_replaces_a_candidates_changed_keys_and_keeps_the_epochs(founding, change):
+    card = build_card("EE", 5)
+    renewed = renew_consortium(add(founding, "EE"), [change, rotate("IT", KeyRole.READING)], 1)
+    file = parse_consortium(format_consortium(add_office(renewed, card, replaces=True)).encode(), "file")
+
+    assert file.epoch_start_heights == renewed.epoch_start_heights
+    assert PublicKeys(*(file.get_public_key("EE", role) for role in KeyRole)) == card.keys
+    assert file.get_public_key("IT", KeyRole.READING) == key("IT", 1, KeyRole.READING)
+    assert move_renewal(file, 2).epoch_start_heights == (0, 3)
+
+    earlier = Replica(renewed)
+    earlier.commit(("EM", filing()))
+    earlier.commit(("EM", filing("other")))
+    replica = Replica(file, records=earlier.records)
+    replica.adopt(build_admission("EE", card.keys))
+    assert Replica(file, records=replica.records).office.keys == file.key_history
+
+
+def test_the_keys_of_a_former_card_do_not_return(founding):
+    change = rotate("EE", KeyRole.EVENT)
+    file = add_office(renew_consortium(add(founding, "EE"), [change], 1), build_card("EE", 5), replaces=True)
+
+    with pytest.raises(UsageError, match="former card of EE"):
+        renew_consortium(file, [change], 2)
+    for number in (0, 1):
+        with pytest.raises(UsageError, match="already has a key"):
+            add_office(file, build_card("EE", number), replaces=True)
+
+
+def test_only_a_newcomers_marked_change_may_lack_its_key(founding):
+    change = rotate("EM", KeyRole.EVENT)
+    renewed = renew_consortium(add(founding, "EE"), [change, rotate("EE", KeyRole.EVENT)], 1)
+
+    for office in ("EM", "EE"):
+        members = {**renewed.members, office: build_card(office, 5).keys}
+        file = replace(renewed, members=members, former_card_changes=frozenset({change.change}))
+        with pytest.raises(ScenarioError, match="never had the key"):
+            parse_consortium(format_consortium(file).encode(), "file")
 
 
 def test_a_hub_does_not_grow():
