@@ -159,6 +159,20 @@ def test_a_revocation_shows_everywhere_also_in_a_state_that_was_sold(end):
     assert len(rows) == 5
 
 
+def test_a_revoked_patent_is_not_called_surrendered():
+    """A surrender ends a patent from that day; a revocation voids it from the outset (EPC Art. 68)."""
+    surrender = step("2030-06-03", "surrender", "FR")
+    revocation = step("2031-06-03", "surrender", "EP")
+    before = run(*VALIDATED, surrender)
+    after = run(*VALIDATED, surrender, revocation)
+
+    assert "was surrendered" in before.ask("status", "pump", at_office="FR").answer.en
+    for office in ("EP", "DE", "FR"):
+        answer = after.ask("status", "pump", at_office=office).answer.en
+        assert "10 February 2026" in answer
+        assert "surrendered" not in answer
+
+
 def test_a_pct_application_lasts_twenty_years_from_its_international_filing():
     filing = step("2026-02-10", "register", "US", kind="patent", owner="Alder")
     result = run(filing, step("2028-06-12", "extend", "US", to=["EP"]), GRANT, VALIDATION)

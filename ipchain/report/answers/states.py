@@ -114,6 +114,8 @@ def find_end_of_patent(run: RunFacts, right: Right, part: RegisterPart) -> State
     """
     if part.state not in {State.DISCONTINUED, State.CEASED}:
         return None
+    if part.is_void:  # the EPO revoked it, even if the owner asked for that with `surrender`
+        return None
     for change in reversed(run.law.state.changes.get(right.id, ())):
         before = change.before.find_part(part.office, change.day) if change.before else None
         if before is None or not before.is_live:
