@@ -174,7 +174,8 @@ compare: {{seeds: 1-2, metrics: [success_share at_office GB]}}
 """
     terminal, page = run_file(tmp_path, text)
     assert "100 %" in terminal
-    assert ("significant" in terminal) is not is_fixed
+    assert "significant" not in terminal
+    assert ("Significance unknown" in terminal) is not is_fixed
     assert ("statistically significant" in page) is not is_fixed
     assert ("0.500" in page) is not is_fixed
 
