@@ -13,6 +13,7 @@ import {
   unpackLink,
 } from "./link";
 import { focus, type Screen, screen, update } from "./screen";
+import { loadShownId, storeShownId } from "./storage";
 import { nameOf, Story } from "./story";
 import { say } from "./words";
 
@@ -33,6 +34,7 @@ export async function route({ isPageLoad = false } = {}): Promise<void> {
   if (findRequestedPage() !== "front") return show(null);
   const { hash } = location;
   const [encoded = "", version, packed = ""] = hash.slice(1).split("/");
+  if (isPageLoad && version && !packed) restoreHistoryEntry();
   // Back and Forward lead to a story as it is now. A reload shows the text in the address, which may not be stored.
   const visited = isPageLoad && packed ? undefined : findVisitedStory();
   if (visited) return visited === screen.story ? adoptAddress() : show(visited);
@@ -65,6 +67,13 @@ export function openStory(name: string, text: string): void {
 
 const showText = (name: string, text: string) => show(Story.open(sanitiseName(name), text.replaceAll("\r\n", "\n")));
 
+/** Chromium reloads an incomplete address without its history state, if the old page completes the address meanwhile. */
+function restoreHistoryEntry(): void {
+  const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
+  const id = loadShownId();
+  if (id && navigation?.type === "reload" && history.state === null) history.replaceState({ id }, "");
+}
+
 /** The story that this entry of the browser's history showed, unless it was removed. */
 function findVisitedStory(): Story | undefined {
   const entry = history.state as { token?: number; id?: string } | null;
@@ -81,6 +90,7 @@ export function updateAddress(): void {
 
   const replaceAddress = (address: string) => {
     history.replaceState({ id, token, tab: screen.tab }, "", address);
+    storeShownId(id);
     currentHash = location.hash;
   };
   if (addressed?.id !== id || !currentHash.endsWith("/")) replaceAddress(linkPrefixOf(name));
@@ -105,6 +115,7 @@ function findRequestedPage() {
 }
 
 function show(story: Story | null): void {
+  if (!story) storeShownId("");
   const page = story ? "front" : findRequestedPage();
   const starter = page === "start" ? location.hash.slice(START_FRAGMENT.length + 1) : "";
   adoptAddress({ story, page, starter, tab: !story || story.data ? "story" : "yaml", note: "", dialog: null });

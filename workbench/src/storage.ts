@@ -3,9 +3,9 @@
 /** Several workbenches can share a host. */
 const PREFIX = `ipchain:${location.pathname.replace(/[^/]*$/, "")}:`;
 
-function tryStorage<T>(use: (storage: Storage) => T): T | null {
+function tryStorage<T>(use: (storage: Storage) => T, { ofTab = false } = {}): T | null {
   try {
-    return use(localStorage);
+    return use(ofTab ? sessionStorage : localStorage);
   } catch {
     return null; // forbidden or full
   }
@@ -17,6 +17,13 @@ export const loadStored = (key: string) => tryStorage((storage) => storage.getIt
 export function store(key: string, text: string | null): boolean {
   tryStorage((storage) => (text === null ? storage.removeItem(PREFIX + key) : storage.setItem(PREFIX + key, text)));
   return loadStored(key) === text;
+}
+
+/** The id of the story that this tab showed last. Empty if it has shown another page since. */
+export const loadShownId = () => tryStorage((storage) => storage.getItem(`${PREFIX}shown`), { ofTab: true });
+
+export function storeShownId(id: string): void {
+  tryStorage((storage) => storage.setItem(`${PREFIX}shown`, id), { ofTab: true });
 }
 
 /** List the stored keys that start with `beginning`, without it. */

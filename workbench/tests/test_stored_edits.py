@@ -3,6 +3,7 @@
 import base64
 import json
 import random
+import time
 import zlib
 from contextlib import ExitStack
 
@@ -228,6 +229,36 @@ def test_in_the_moment_of_an_edit_the_address_is_no_link_to_the_earlier_text(new
 
     assert tab.text() == SHIPPED + MINE
     assert new_browser()(address).says("bad-link")
+
+
+def test_a_slow_reload_right_after_an_edit_shows_the_edit(new_tab, address):
+    def answer_slowly(request):
+        time.sleep(2)  # meanwhile the old page completes its address
+        request.continue_()
+
+    tab = new_tab("cable-cut")
+    tab.append(MINE)
+    tab.open(link(SMALL, "cable-cut"))
+    tab.page.route(address, answer_slowly)
+    edited = tab.append(THEIRS)
+    tab.page.reload()
+    tab.see("main")
+
+    assert not tab.says("bad-link")
+    assert tab.text() == edited
+
+
+def test_a_cut_link_does_not_open_the_story_that_the_tab_showed_before(new_tab, address):
+    tab = new_tab("cable-cut")
+    tab.append(MINE)
+    tab.page.goto("about:blank")
+    tab.page.goto(f"{address}#cable-cut/1/")
+    tab.see("main")
+    assert tab.says("bad-link")
+
+    tab.page.reload()
+    tab.see("main")
+    assert tab.says("bad-link")
 
 
 def test_back_and_forward_lead_to_the_latest_text_and_make_no_copy(new_tab):
