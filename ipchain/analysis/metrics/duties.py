@@ -19,7 +19,6 @@ from ipchain.analysis.metrics.replayed_registers import REPLAY_EVENT_TYPES, prep
 from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.foundation.names import Digest, Height, Micros, OfficeId, RightId
 from ipchain.foundation.trace import CalendarJumped, DutyShown, EntryExecuted, Event, Requested, RunEnded
-from ipchain.rights import clauses
 from ipchain.rights.actions import Action, Renew
 from ipchain.rights.acts import list_verbs_where
 from ipchain.rights.calendar import add_term
@@ -102,7 +101,7 @@ class MaintenanceRequests(BulkFold):
             received_on = (step.received_on if step else None) or calendar.date_at(request.due)
 
             is_pending = (request.office, request.request) not in self._outcomes
-            if is_pending and profile.has(clauses.DUTIES) and profile.dated_by.model == "receipt":
+            if is_pending and profile.dated_by.model == "receipt":
                 can_count_until = add_term(received_on, profile.dated_by.at_most or DEFAULT_RECEIPT_LIMIT)
                 if can_count_until >= last_day:
                     continue

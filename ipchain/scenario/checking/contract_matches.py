@@ -15,7 +15,6 @@ from ipchain.foundation.names import DAY, Micros, OfficeId
 from ipchain.governance.motions import Upgrade
 from ipchain.rights.actions import Import
 from ipchain.rights.calendar import add_term
-from ipchain.rights.clauses import CONTRACT_ONCE
 from ipchain.rights.contract_terms import ContractAct, digest_terms
 from ipchain.rights.law import parse_law_version
 from ipchain.rights.legal_profile import Term
@@ -67,8 +66,7 @@ def can_have_matches(scenario: Scenario) -> bool:
 def list_contract_matches(scenario: Scenario) -> list[ContractMatch]:
     """List the matches in the order of execution."""
     law_changes = _forecast_law_changes(scenario)
-    laws = (scenario.law, *(change.law for change in law_changes))
-    if not any(map(CONTRACT_ONCE.is_in_version, laws)) or not can_have_matches(scenario):
+    if not can_have_matches(scenario):
         return []
 
     ledger, laws_by_step = _execute_steps(scenario, law_changes)
@@ -78,7 +76,7 @@ def list_contract_matches(scenario: Scenario) -> list[ContractMatch]:
     matches = []
     for _, receipt in ledger.executed_entries:
         step = steps.get(receipt.reference)
-        if step is None or not CONTRACT_ONCE.is_in_version(laws_by_step[step.id]):
+        if step is None:
             continue
         name = getattr(step.act, "contract", "")
         contract = name or contracts_by_entry.get(receipt.entry)

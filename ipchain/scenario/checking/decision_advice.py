@@ -11,7 +11,7 @@ from ipchain.governance.motions import AdmitOffice, AdmitWithVotes, ChangeRules
 from ipchain.governance.periods import LedgerCalendar
 from ipchain.governance.plugin_rule import PluginRule
 from ipchain.governance.voting_record import Poll
-from ipchain.rights.clauses import EDITION_2027_05, NAMED_CHANGES
+from ipchain.rights.clauses import EDITION_2027_05
 from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.describing.vote_forecast import VoteForecast
 from ipchain.scenario.model import Scenario
@@ -26,11 +26,10 @@ def advise_on_decisions(top: ParsedMapping, scenario: Scenario, forecast: VoteFo
     """Warn about the motions that the file's ballots open or adopt. The file must be valid."""
     motion_blocks = dict(iter_motion_blocks(top, scenario))
     contents = {step.id: step.decision for step in scenario.steps}
-    if NAMED_CHANGES.is_in_version(scenario.law):
-        calendar = LedgerCalendar.of(scenario.clock, find_voting_days(scenario))
-        for poll in forecast.polls:
-            if _is_shortened(poll, calendar):
-                _warn_of_shortened_period(poll, motion_blocks, report)
+    calendar = LedgerCalendar.of(scenario.clock, find_voting_days(scenario))
+    for poll in forecast.polls:
+        if _is_shortened(poll, calendar):
+            _warn_of_shortened_period(poll, motion_blocks, report)
 
     for index, amendment in enumerate(forecast.amendments):
         content = contents.get(amendment.motion)
@@ -110,8 +109,6 @@ def _warn_of_member_without_votes(
         return
     message = f"{office} is admitted without votes in {join_with_and([repr(name) for name in empty_chambers])}"
     advice = "State its votes beside those of the members, or give it some by a motion 'change-weight'."
-    if not NAMED_CHANGES.is_in_version(scenario.law):
-        advice = f"Give it votes by a motion 'change-weight', or write 'law: {EDITION_2027_05}' and state them."
     report.add("W656", block.locate_key("office"), message, "", advice)
 
 

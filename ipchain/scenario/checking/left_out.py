@@ -202,8 +202,6 @@ def _find_steps_with_deadline(story: StepIndex) -> Iterator[Step]:
 
 def _find_possible_holidays(story: StepIndex) -> Iterator[Step]:
     """Find the steps that were late by so little that an unlisted public holiday could have saved them."""
-    if not clauses.LAST_DAY_COUNTS.is_in_version(story.scenario.law):
-        return
     offices_with_holidays = {office.code for office in story.scenario.offices if office.legal.closed}
     for step in story.find_refused(_find_steps_with_deadline(story), MISSED_DEADLINE_REASONS, _MAX_HOLIDAY_DAYS):
         if _get_named_office(step) not in offices_with_holidays:
@@ -456,8 +454,6 @@ def _find_dealings_at_wipo(story: StepIndex) -> Iterator[Step]:
             rights_at_wipo.add(step.right)
 
     verbs = {"surrender"}
-    if not clauses.REQUESTS_AT_WIPO.is_in_version(story.scenario.law):
-        verbs |= {"assign", "record", "license"}
     for step in story.find_later(extensions, lambda step: step.verb in verbs):
         is_at_wipo = _get_named_office(step) == INTERNATIONAL_BUREAU
         if getattr(step.act, "new_name", ""):

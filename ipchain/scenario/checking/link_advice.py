@@ -8,7 +8,6 @@ from msgspec import structs
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.governance.motions import AdmitOffice, Content, ExpelOffice
 from ipchain.problems import has_errors
-from ipchain.rights import clauses
 from ipchain.rights.legal_profile import Term
 from ipchain.scenario.describing.vote_forecast import forecast_votes
 from ipchain.scenario.model import Scenario
@@ -35,11 +34,10 @@ def advise_on_links(top: ParsedMapping, scenario: Scenario, report: ProblemRepor
 
     motions = sorted(_forecast_adopted_motions(scenario), key=lambda motion: motion[0])
     warnings = list(_find_early_releases(scenario, motions))
-    drops_notaries = clauses.SHARED_RECORDS.is_in_version(scenario.law)
     for link in scenario.links:
         for ledger in scenario.ledgers:
             if ledger.name in link.between:
-                warnings += _find_signer_shortages(link, ledger, motions, drops_notaries=drops_notaries)
+                warnings += _find_signer_shortages(link, ledger, motions, drops_notaries=True)
 
     blocks_by_id = dict(zip((step.id for step in scenario.steps), top.blocks("steps"), strict=True))
     for step, code, message, advice in warnings:
@@ -121,11 +119,7 @@ def _find_early_releases(scenario: Scenario, motions: list[_AdoptedMotion]) -> I
         link = next(link for link in own_links if move.act.to_office in offices_by_ledger[link.get_peer(move.ledger)])
         expiry_us = scenario.clock.to_ledger_time(move.at_us or 0) + link.expires_us
         if decided_at_us < expiry_us:
-            result = (
-                "it will be refused"
-                if clauses.SHARED_RECORDS.is_in_version(scenario.law)
-                else "there may be two titles"
-            )
+            result = "it will be refused"
             message = f"'{step.id}' releases a title whose packet can still arrive, so {result}"
             advice = f"The packet of '{move_id}' is valid at least until {_format_ledger_time(expiry_us, scenario)}."
             yield step, "W620", message, advice

@@ -51,7 +51,6 @@ from ipchain.governance.power import (
 from ipchain.governance.settings import parse_settings_change
 from ipchain.governance.tally import ChamberCount
 from ipchain.governance.voting_record import Poll
-from ipchain.rights.clauses import NAMED_CHANGES, SEVERABILITY
 from ipchain.rights.law import parse_law_version
 from ipchain.scenario.checking.step_dates import estimate_step_dates, find_earliest_step_times, find_voting_days
 from ipchain.scenario.model import Scenario
@@ -290,9 +289,7 @@ class _Forecaster:
         )
 
     def _set_law(self, law: str) -> None:
-        self.council.set_law(
-            has_named_changes=NAMED_CHANGES.is_in_version(law), has_severability=SEVERABILITY.is_in_version(law)
-        )
+        self.council.set_law(has_named_changes=True, has_severability=True)
 
     def _list_awaited_polls(self) -> list[Poll]:
         return list(filter(None, map(self.council.get_poll, self._open_votes)))

@@ -22,7 +22,6 @@ from ipchain.foundation.trace import (
     RankShown,
     RegisterShown,
 )
-from ipchain.rights import clauses
 from ipchain.rights.accounts import DutyAccount
 from ipchain.rights.family import walk_family
 from ipchain.rights.holdings import NO_CLASS, list_holdings
@@ -48,7 +47,7 @@ def build_right_events(office: OfficeId, view: RightView) -> Iterator[Event]:
 def build_holdings_event(office: OfficeId, registers: Registers, right: RightId, today: date) -> HoldingsShown | None:
     """Build the event that says which division has which office and class. None if undivided, or before 2027-06."""
     family = list(walk_family(right, registers.right))
-    if len(family) < 2 or not registers.has(clauses.RESOLVED_SCOPE):
+    if len(family) < 2:
         return None
     rows = tuple(
         (holding.office, holding.right.id, tuple(sorted(holding.classes - {NO_CLASS})))
@@ -77,7 +76,7 @@ def build_own_register_events(
                     registers.find_curing_assignment(right_id, office, today),
                 )
 
-        right = registers.right(right_id) if registers.has(clauses.LAPSE_DAY) else None
+        right = registers.right(right_id)
         if right is None:
             continue
         if part := right.find_part(office, max(today, registers.today)):

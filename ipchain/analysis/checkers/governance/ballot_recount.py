@@ -24,7 +24,7 @@ from ipchain.analysis.checkers.governance.ballot_count import (
     restrict_electorate,
 )
 from ipchain.analysis.checkers.governance.council_time import ENVELOPE_REASONS, find_period_end
-from ipchain.analysis.checkers.governance.motion_defects import MAX_PERIOD_US, find_content_defect, is_from_2027_05
+from ipchain.analysis.checkers.governance.motion_defects import MAX_PERIOD_US, find_content_defect
 from ipchain.analysis.checkers.governance.rules_in_force import GENERAL_RULE, RulesInForce
 from ipchain.analysis.checkers.governance.severability import Omissions, Rotation, find_remainder
 from ipchain.analysis.checkers.verdict import observation_sentence
@@ -57,7 +57,6 @@ from ipchain.governance.plugin_rule import PluginRule
 from ipchain.ledger.transaction import decode_transaction
 from ipchain.office.endorsements import REFOUND, Refounding
 from ipchain.rights.calendar import is_ordinal
-from ipchain.rights.clauses import NAMED_CHANGES, SEVERABILITY
 from ipchain.rights.law import parse_law_version
 from ipchain.sentences.sentence import Sentence
 
@@ -95,8 +94,8 @@ class BallotRecount:
     def __init__(self, constitution: Constitution, law: str = "", calendar: LedgerCalendar = NO_DATES) -> None:
         self._constitution = RulesInForce.from_constitution(constitution)
         self._calendar = calendar
-        self._has_named_changes = NAMED_CHANGES.is_in_version(law)
-        self._has_severability = SEVERABILITY.is_in_version(law)
+        self._has_named_changes = True
+        self._has_severability = True
         self._omissions = Omissions()
         model = constitution.model
         turn_us = model.turn_us if isinstance(model, RotatingChair | PluginRule) else 0
@@ -160,13 +159,13 @@ class BallotRecount:
             return  # the first block of the refounded ledger does that
         own_decisions = self._adopted
         self._adopted = []
-        while self._has_named_changes and (deadlines := self._list_deadlines_until(at)):
+        while deadlines := self._list_deadlines_until(at):
             self._settle(height, at, min(deadlines))
         self._adopted = own_decisions
         self._settle(height, at, at)
         self._settled_at = at
-        self._has_named_changes = NAMED_CHANGES.is_in_version(self._next_law)
-        self._has_severability = SEVERABILITY.is_in_version(self._next_law)
+        self._has_named_changes = True
+        self._has_severability = True
 
     def _list_deadlines_until(self, at: Micros) -> list[Micros]:
         deadlines = [self._motions[name].closes_at_us for name in self._undecided]
@@ -193,7 +192,7 @@ class BallotRecount:
     # ---- causes of refusal: by reason code, whether it applies -----------------------------------
 
     def _assess(self, act: GovernanceAct | None, signer: OfficeId, at: Micros) -> dict[str, bool]:
-        if act is None or (is_from_2027_05(act) and not self._has_named_changes):
+        if act is None:
             return {"unreadable": True}
         if isinstance(act, Ballot):
             return self._assess_ballot(act, signer, at)
@@ -276,12 +275,12 @@ class BallotRecount:
         elif self._find_due_time(act.motion) is None:
             motion = self._motions[act.motion]
             # From 2027-05 on, a vote whose time is over is closed by the end of the block.
-            if at < motion.closes_at_us or not self._has_named_changes:
+            if at < motion.closes_at_us:
                 motion.is_closed = True
                 self._close_if_expired(act.motion, event.height, at)
 
     def _find_period_end(self, at: Micros, period_us: Micros) -> Micros:
-        return find_period_end(self._calendar, at, period_us) if self._has_named_changes else at + period_us
+        return find_period_end(self._calendar, at, period_us)
 
     def _open_motion(self, motion: Motion, event: EntryExecuted, at: Micros) -> None:
         kind, concerns = _get_kind_and_subject(motion.content)
@@ -326,7 +325,7 @@ class BallotRecount:
 
     def _remove_leavers(self, height: Height, at: Micros) -> bool:
         """Remove former members from the undecided motions, oldest first. Return whether there were any."""
-        if not self._has_named_changes or not self._undecided:
+        if not self._undecided:
             return False
 
         members = set(self._constitution.members)
@@ -396,7 +395,7 @@ class BallotRecount:
     def _enact(self, name: str, content: Content, height: Height, at: Micros) -> None:
         since = height + NEXT_BLOCK
         old_constitution = self._constitution
-        omitted = self._omissions.list_omitted(name) if self._has_severability else ()
+        omitted = self._omissions.list_omitted(name)
         remainder = find_remainder(content, omitted)
         amended = None if remainder is None else old_constitution.amend(remainder)
         obstacle = "amendment-impossible" if amended is None else ""
@@ -422,7 +421,7 @@ class BallotRecount:
         if constitution.members != self._constitution.members:
             self._omissions.note_members(constitution.members)
         if self._rotation:
-            self._rotation = self._rotation.change_order(constitution.turn_order, at, keeps_turn=self._has_severability)
+            self._rotation = self._rotation.change_order(constitution.turn_order, at, keeps_turn=True)
         self._constitution = constitution
 
     def _refound(self, members: tuple[OfficeId, ...], since: Height, at: Micros) -> None:

@@ -38,7 +38,6 @@ from ipchain.office.endorsements import (
     encode_endorsed_statement,
 )
 from ipchain.office.state import find_endorsable_act
-from ipchain.rights import clauses
 from ipchain.rights.law import parse_law_version
 from ipchain.scenario.completing.guarantees import (
     ENDORSED_AS_REQUIRED,
@@ -59,7 +58,7 @@ class SettingsByBlock:
         initial_settings = scenario.governance.settings
         self.changes = [SettingsChange(initial_settings.schema, initial_settings.endorse)]
         """The changes, each with the block from which it really applies, in that order."""
-        self._has_settings = clauses.SETTINGS.is_in_version(scenario.law)
+        self._has_settings = True
         self._proposed_here: set[str] = set()
         self._enacted: set[str] = set()
         self._offices = {office.code for office in scenario.offices}
@@ -78,9 +77,7 @@ class SettingsByBlock:
             return
 
         if law := parse_law_version(event.concerns):
-            self._has_settings = clauses.SETTINGS.is_in_version(law)
-            return
-        if not self._has_settings:
+            self._has_settings = True
             return
         if change := parse_settings_change(event.concerns):
             requested_block = change.from_block if event.motion in self._proposed_here else 0

@@ -45,7 +45,6 @@ from ipchain.analysis.checkers.second_reading.territory import (
     guess_covered_offices,
 )
 from ipchain.rights import actions as acts
-from ipchain.rights.clauses import CONFIRMED_END
 
 
 def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
@@ -115,7 +114,7 @@ def apply_accepted_entry(act: acts.Action, case: EntryContext) -> None:
         event.status_after in LIVE_STATES or case.state_before in LIVE_STATES or isinstance(act, acts.Answer)
     )
     part = record.parts.get(case.office)
-    if part and isinstance(act, acts.Decide) and case.book.has_clause_now(CONFIRMED_END):
+    if part and isinstance(act, acts.Decide):
         updates_state |= part.is_revoked
     if part and event.status_after and updates_state:
         if case.state_before in LIVE_STATES and event.status_after not in LIVE_STATES and not case.is_signed_by_court:
@@ -151,8 +150,6 @@ def _changes_owners(act: acts.Action, case: EntryContext) -> bool:
 
 def _list_shown_variants(case: EntryContext) -> list[EntryContext]:
     """List the variants that agree with the event's holdings, so that a division gets no part that has ended."""
-    if not case.book.resolves_scope:  # older editions state no holdings; since then, none means no part but WIPO's
-        return []
     record = case.record
     holdings = (holding for holding in case.event.holdings if is_within(holding.right, record.name))
     possible_offices = {WIPO, *(holding.office for holding in holdings)}

@@ -23,7 +23,6 @@ from ipchain.interop.packets import (
 )
 from ipchain.interop.proofs import Proof
 from ipchain.ledger.transaction import decode_transaction
-from ipchain.rights import clauses
 from ipchain.rights.crossing import FlatTitle
 from ipchain.rights.record_items import RecordItem, decode_items
 
@@ -85,7 +84,7 @@ def apply_arrival(case: EntryContext, arrival: PublishedItems) -> None:
         return
 
     if event.status_before != event.status_after:
-        case.opens_part = packet.kind in {"extension", "title"} and case.book.has_clause(clauses.SHARED_RECORDS)
+        case.opens_part = packet.kind in {"extension", "title"}
         if case.opens_part and packet.kind == "title" and event.kind in {"trade-mark", "design"}:
             case.original_record.designated_offices |= {case.office}
         record.parts.pop(case.office, None)  # its periods began on another ledger, so they are unknown here
@@ -117,8 +116,7 @@ def _apply_item(case: EntryContext, item: RecordItem, arrival: PublishedItems) -
             abroad.withdrawn_designations.add(designated_office)
         return
 
-    if case.book.identifies_contracts:
-        contract_history.note_published_item(item, record, case)
+    contract_history.note_published_item(item, record, case)
     match item.item_type:
         case "title" if arrival.is_resent or item.version > abroad.title_version:
             abroad.title_version = item.version

@@ -21,7 +21,6 @@ from ipchain.analysis.checkers.second_reading.contract_records import (
 from ipchain.analysis.checkers.second_reading.holders import is_name_change, is_owner_correction, list_divisions
 from ipchain.analysis.checkers.second_reading.record import EntryContext, RecordBook, RightState
 from ipchain.rights import actions as acts
-from ipchain.rights.clauses import SIGNING_DAY
 from ipchain.rights.contract_terms import Recordal, digest_terms
 from ipchain.rights.record_items import DealingItem, RecordItem
 
@@ -63,8 +62,6 @@ def list_descendants(record: RightState, book: RecordBook) -> list[RightState]:
 
 def list_records_with_same_batches(record: RightState, book: RecordBook) -> list[RightState]:
     """List the rights in which a batch of goods has the same holder as in this one, which is among them."""
-    if not book.resolves_scope:
-        return [record]
     relatives = list_descendants(book.records.get(record.name.partition("/")[0], record), book)
     return [record, *(relative for relative in relatives if relative is not record)]
 
@@ -127,7 +124,7 @@ def _note_refused_grant(act: acts.License | acts.Pledge, case: EntryContext) -> 
         terms=list_terms(act),
         stated_day=case.stated_signing_day,
         change_count=len(case.book.owner_changes.get(family_name, ())),
-        scoped_terms=list_scoped_terms(act, case) if case.book.resolves_scope else (),
+        scoped_terms=list_scoped_terms(act, case),
     )
     case.book.refused_grant_requests.setdefault(family_name, []).append(grant)
 
@@ -161,7 +158,7 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
     contract = case.reading.contract
     if case.slice and contract is None:
         history.owners_at_grant[event.entry] = (case.record.owners, len(history.sales))
-    if isinstance(act, acts.Pledge) and contract is None and case.resolves_scope and case.book.has_one_title:
+    if isinstance(act, acts.Pledge) and contract is None and case.book.has_one_title:
         _note_pledgors_divisions(act, case)
     if case.first_slice:  # which has noted the contract and its recordal
         history.keys.add(contract.key if contract else event.entry)
@@ -197,7 +194,7 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
 
 def _find_refused_request(case: EntryContext) -> RefusedGrant | None:
     """Find `Contract.refused_request` at the contract's first entry."""
-    if case.stated_signing_day or not case.book.has_clause_now(SIGNING_DAY):
+    if case.stated_signing_day:
         return None
     first_request = (case.reading.refiled_grant or case).first_request
     grants = list_refused_requests(get_contract_name(case), {first_request}, case.record, case.book)
@@ -261,8 +258,7 @@ def divide_history(case: EntryContext, division: RightState, *, is_territorial: 
     division.contracts = deepcopy(history)
     if history and history.sales and history.sales[-1].entry == case.event.entry:
         history.sales[-1].is_split_off = True
-        if is_territorial or case.resolves_scope:
-            history.sales.pop()
+        history.sales.pop()
 
 
 def is_recordal_outstanding(case: EntryContext) -> bool | None:

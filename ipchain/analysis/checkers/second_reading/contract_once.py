@@ -107,7 +107,7 @@ class ContractOnce(TrackedGuarantee):
     def close(self, end: Micros) -> None:
         """Check that each royalty is owed on one recordal and one right, and that no recordal made a division."""
         book = self.tracker.book
-        reason = "no-contract" if book.identifies_contracts else "old-law"
+        reason = "no-contract"
         self.tally.untested_reason = observation_sentence(f"contract-once.{reason}")
 
         charged_rights: dict[tuple[OfficeId, str], str] = {}

@@ -42,7 +42,6 @@ from ipchain.analysis.checkers.second_reading.shares import Owners, are_same_own
 from ipchain.analysis.checkers.second_reading.territory import find_covered_offices, find_unsold_classes
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.actions import Assign, Discharge, EndLicence, License, Pay, Pledge, Record
-from ipchain.rights.clauses import ROYALTY_BY_CONTRACT, SALE_BACK
 from ipchain.rights.contract_terms import digest_terms
 from ipchain.rights.legal_profile import Term
 
@@ -225,14 +224,14 @@ def _names_its_object(act: Assign | License | Pledge) -> bool:
 
 def _has_same_object(act: Assign | License | Pledge, contract: Contract, case: EntryContext) -> bool:
     """Return whether both can concern the same thing. The whole of one division is not the whole of another."""
-    if _names_its_object(act) or (case.resolves_scope and contract.right == act.right):
+    if _names_its_object(act) or (contract.right == act.right):
         return True
     return any(contract.key in get_history(record).keys for record in _list_meant(act, case))
 
 
 def _is_for_less(act: Assign | License | Pledge, contract: Contract, case: EntryContext) -> bool:
     """Return whether the contract named only a division, and the grantor has more than that at this office."""
-    if _names_its_object(act) or not contract.right or not case.resolves_scope:
+    if _names_its_object(act) or not contract.right:
         return False
     if owner_changes.is_within(act.right, contract.right):
         return False
@@ -244,7 +243,7 @@ def _is_for_less(act: Assign | License | Pledge, contract: Contract, case: Entry
 
 def _list_meant(act: Assign | License | Pledge, case: EntryContext) -> list[RightState]:
     """List the rights that a request without classes or offices can mean."""
-    return list_named_family(act.right, case) if case.resolves_scope else [case.record]
+    return list_named_family(act.right, case)
 
 
 def _has_other_terms(act: Dealing, contract: Contract, case: EntryContext) -> bool:
@@ -263,13 +262,13 @@ def _was_sold_back(act: Assign, contract: Contract, case: EntryContext) -> bool:
 
     From 2027-06, it must end with one that was signed on the contract's day: after a later one, that day is past.
     """
-    if case.book.resolves_scope and not case.book.has_one_title:
+    if not case.book.has_one_title:
         return owner_changes.was_sold_back(act, contract.key, contract.stated_day, case)
     records = list_descendants(case.original_record, case.book) if _names_its_object(act) else _list_meant(act, case)
     for record in records:
         acquirers: set[str] = set()
         for sale in get_history(record).sales:
-            is_too_late = case.book.has_clause_now(SALE_BACK) and sale.contract_day != contract.stated_day
+            is_too_late = sale.contract_day != contract.stated_day
             if sale.is_split_off or (is_too_late and sale.assignee == act.assignor):
                 continue
             if sale.entry == contract.key or sale.assignor in acquirers:
@@ -315,7 +314,7 @@ def has_ended(act: License | Pledge, contract: Contract, case: EntryContext, day
         return any(_is_discharged(recordal, case) for recordal in recordals)
 
     # From 2027-06, a licence lasts while any division has it.
-    family = list_descendants(case.original_record, case.book) if case.resolves_scope else [case.record]
+    family = list_descendants(case.original_record, case.book)
     records = [record for record in family if contract.key in get_history(record).keys]
     if not recordals or not records:
         return False
@@ -331,8 +330,6 @@ def has_ended(act: License | Pledge, contract: Contract, case: EntryContext, day
 def _has_ended_with_right(contract: Contract, case: EntryContext, day: int) -> bool:
     """Return whether the right has certainly ended, by this day, for all that one recordal of a licence covers."""
     family = list_descendants(case.original_record, case.book)
-    if len(family) > 1 and not case.resolves_scope:
-        return False
     if any(record.contents_untracked_reason for record in family):
         return False
 
@@ -412,9 +409,7 @@ def _find_ending_contracts(act: EndLicence | Discharge, case: EntryContext) -> f
         if refused_requests:  # a copy may have been refused before any office recorded the contract
             refused = refused_licences.list_refused(case.record, case.book)
             refusing_offices |= {licence.office for licence, _ in refused if licence.request in contract.requests}
-        if case.book.has_clause(ROYALTY_BY_CONTRACT):
-            return first_office in refusing_offices - {recordal.office for recordal in contract.recordals}
-        return first_office in refusing_offices and not contract.whole_recordals
+        return first_office in refusing_offices - {recordal.office for recordal in contract.recordals}
 
     return frozenset(
         contract.key
@@ -469,7 +464,7 @@ def _check_further_grant(
 
     # A licence also ends with the right. The ordinary rules then refuse it too.
     record = case.record
-    for member in list_descendants(case.original_record, case.book) if case.resolves_scope else (record,):
+    for member in list_descendants(case.original_record, case.book):
         for licence in member.index_licences().by_contract.get(contract.key, ()):
             offices = [code for code in licence.offices if case.book.is_live_on(member, code, case.book.ledger_day)]
             class_sets = [member.find_remaining_classes(office) for office in offices]

@@ -35,13 +35,6 @@ from ipchain.analysis.checkers.second_reading.territory import (
 )
 from ipchain.foundation.names import OfficeId
 from ipchain.rights import actions as acts
-from ipchain.rights.clauses import (
-    LICENCE_ENDS_WITH_RIGHT,
-    NAMED_PLEDGES,
-    RECORDAL_PERIOD,
-    SEPARATE_FREEZES,
-    SUCCESSION_WITHOUT_CONSENT,
-)
 from ipchain.rights.legal_profile import OppositionMode
 
 # ---- assignments --------------------------------------------------------------------------------
@@ -140,7 +133,7 @@ def list_own_parts(goods: Collection[int], offices: Collection[OfficeId], case: 
 def list_following_offices(goods: Collection[int], case: EntryContext) -> list[OfficeId]:
     """List the offices whose own law must allow a division of these classes that this office enters for all."""
     record = case.record
-    if not case.book.resolves_scope or case.kept_offices is not None:
+    if case.kept_offices is not None:
         return []
     offices = [office for office in case.live_offices if record.find_remaining_classes(office).intersection(goods)]
     if case.office != WIPO or not record.treaty_route:
@@ -218,7 +211,7 @@ def _check_recordal_period(verb: str, case: EntryContext) -> Reasons:
 
 def is_register_closed(verb: str, case: EntryContext) -> bool | None:
     """Return whether it is too late to record this dealing (EPC Rules 22, 23 and 85). None if that is unknown."""
-    limit = case.get_fact(f"records_until.{verb}") if case.law.has(RECORDAL_PERIOD) else None
+    limit = case.get_fact(f"records_until.{verb}")
     if limit is None or case.state_before in PENDING_STATES:
         return False
     if case.is_slice_abroad:
@@ -322,7 +315,7 @@ def _does_loss_bar_licence(
 
     National rights are independent of each other. Return None if the day of the loss is not tracked.
     """
-    if office == case.office or len(covered_offices) == 1 or not case.book.has_clause(LICENCE_ENDS_WITH_RIGHT):
+    if office == case.office or len(covered_offices) == 1:
         return True
     contract = (act.licensor, act.licensee, act.signed_on or case.day)
     for licence in case.record.licences:
@@ -339,7 +332,7 @@ def _does_loss_bar_licence(
 
 def ends_licence_abroad(act: acts.Action, case: EntryContext) -> bool:
     """Return whether the act ends a licence that this office has recorded for another territory too."""
-    if not isinstance(act, acts.EndLicence) or not case.book.has_clause(LICENCE_ENDS_WITH_RIGHT):
+    if not isinstance(act, acts.EndLicence):
         return False
     return any(
         licence.office == case.office and set(licence.offices) - {case.office}
@@ -386,7 +379,7 @@ def check_pledge(act: acts.Pledge, case: EntryContext) -> Reasons:
     yield from _check_recordal_period("pledge", case)
     # Where an application cannot be pledged, a pledge from before the grant does not stand in the way of a later one.
     is_repeated = _is_already_entered(case, "pledge", holder=act.to, debtor=act.by, goods=act.part_of)
-    if case.identity.contract and case.book.has_clause_now(NAMED_PLEDGES):
+    if case.identity.contract:
         return  # two names are two pledges
     may_be_cured = case.get_fact("application.pledge") not in {None, "allowed"}
     yield "already-entered", None if is_repeated and may_be_cured else is_repeated
@@ -459,7 +452,7 @@ def check_orders_and_consents(
         yield "insolvent", not acting_owners.isdisjoint(debtors)
 
         # Nobody consents to a death.
-        if getattr(act, "inherited", False) and case.law.has(SUCCESSION_WITHOUT_CONSENT):
+        if getattr(act, "inherited", False):
             continue
 
         groups_without_consent = []
@@ -592,11 +585,8 @@ def check_freeze(act: acts.Freeze, case: EntryContext) -> Reasons:
     frozen_by = case.part.frozen_by
     courts = case.book.courts
     has_court_order = any(authority in courts for authority in frozen_by)
-    if case.law.has(SEPARATE_FREEZES):
-        authority = find_freezing_authority(act, case)
-        yield "already-frozen", authority in frozen_by or (authority == case.office and has_court_order)
-    else:
-        yield "already-frozen", bool(frozen_by) and (not case.is_signed_by_court or has_court_order)
+    authority = find_freezing_authority(act, case)
+    yield "already-frozen", authority in frozen_by or (authority == case.office and has_court_order)
     yield "order-of-court", not case.is_signed_by_court and courts.get(OfficeId(act.by)) == case.office
 
 
@@ -612,7 +602,7 @@ def list_orders_meant(act: acts.Unfreeze, case: EntryContext) -> list[str]:
         return [act.by]
     if case.is_signed_by_court and case.event.signer in authorities:
         return [case.event.signer]
-    return [] if act.by and case.law.has(SEPARATE_FREEZES) else authorities
+    return [] if act.by else authorities
 
 
 def check_unfreeze(act: acts.Unfreeze, case: EntryContext) -> Reasons:

@@ -12,7 +12,6 @@ from ipchain.analysis.checkers.second_reading.owner_changes import is_within
 from ipchain.analysis.checkers.second_reading.record import WIPO, EntryContext, RightState
 from ipchain.analysis.checkers.second_reading.scope_table import get_grantor
 from ipchain.rights import actions as acts
-from ipchain.rights.clauses import DIVISIONS
 
 _REASONS_OF_SCOPE: Final = frozenset(("no-part-here", "goods-outside-right", "territory-outside-right", "not-owner"))
 _ACTS_ON_SCOPE: Final = (
@@ -25,7 +24,7 @@ _ACTS_ON_SCOPE: Final = (
 def list_family(act: acts.Action, case: EntryContext) -> list[RightState]:
     """List the right that the act names, then all that were split off it. Empty if the law ignores divisions."""
     named_record = case.book.records.get(act.right)
-    if named_record is None or not case.book.has_clause(DIVISIONS):
+    if named_record is None:
         return []
     return list_descendants(named_record, case.book)
 
@@ -36,11 +35,11 @@ def is_misdirected(act: acts.Action, case: EntryContext) -> bool:
         return False
     if not case.book.has_one_title:
         return _is_misdirected_in_own_register(act, case)
-    if isinstance(act, acts.Pay) and act.duty == "royalty" and case.book.resolves_scope:
+    if isinstance(act, acts.Pay) and act.duty == "royalty":
         # A licence of several divisions has its account in one, which need not lie below the named right.
         return act.right.partition("/")[0] != case.original_record.name
     is_redirected = case.event.right != act.right
-    if is_redirected and not (case.book.has_clause(DIVISIONS) and case.event.right.startswith(f"{act.right}/")):
+    if is_redirected and not (case.event.right.startswith(f"{act.right}/")):
         return True
     family = list_family(act, case)
     if any(member.contents_untracked_reason for member in family):

@@ -16,7 +16,6 @@ from msgspec import Struct
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER, add_term, find_day_after_period
 from ipchain.analysis.checkers.second_reading.office_facts import OfficeFacts
 from ipchain.rights.actions import Action, Pay, Renew
-from ipchain.rights.clauses import FEES_OF_DESIGNATION
 from ipchain.rights.legal_profile import NO_LIMIT, Term
 
 _Act = TypeVar("_Act", bound=Action | None)
@@ -121,7 +120,7 @@ class Fee(Struct):
             return
         if owed_while == "protected" and timeline.grant_day >= NEVER:
             return
-        is_kept_by_renewal = timeline.has_international_term and self.office_law.profile.has(FEES_OF_DESIGNATION)
+        is_kept_by_renewal = timeline.has_international_term
         if is_kept_by_renewal and self.fact_path.endswith(".annual-fee"):
             return
 

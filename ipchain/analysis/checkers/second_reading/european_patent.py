@@ -26,7 +26,6 @@ from ipchain.analysis.checkers.second_reading.record import (
 )
 from ipchain.foundation.names import OfficeId
 from ipchain.rights import actions as acts
-from ipchain.rights import clauses
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.rights.treaty_states import EPO, EUROPEAN_PATENT_STATES
 
@@ -39,7 +38,7 @@ def list_validated_states(act: acts.Extend, case: EntryContext) -> list[OfficeId
     Unless it names the route, it is still a national phase at an office that no European patent reaches.
     """
     is_granted = case.office == EPO and case.kind is Kind.PATENT and case.state_before in _GRANTED_STATES
-    if not is_granted or act.route not in {"", VALIDATION_ROUTE} or not case.book.has_clause(clauses.VALIDATION):
+    if not is_granted or act.route not in {"", VALIDATION_ROUTE}:
         return []
     return [state for state in act.to if act.route or state in EUROPEAN_PATENT_STATES]
 
@@ -161,7 +160,7 @@ def open_part(case: EntryContext) -> None:
 def note_imported_part(record: RightState, case: EntryContext) -> None:
     """Note the grant of a patent that the EPO imports, and take the parts that states add to it as validated."""
     part = record.parts[case.office]
-    if record.kind is not Kind.PATENT or part.state in PENDING_STATES or not case.book.has_clause(clauses.VALIDATION):
+    if record.kind is not Kind.PATENT or part.state in PENDING_STATES:
         return
     if case.office == EPO == record.office_of_origin:
         record.european_grant = EuropeanGrant(record.copy_title(), 0, 0, 0)
@@ -174,7 +173,7 @@ def _is_revocation(act: acts.Action, case: EntryContext) -> bool:
     subject = case.decision_subject
     is_upheld = isinstance(act, acts.Decide) and act.upheld and subject is not None and subject.first.ground != "title"
     is_requested = isinstance(act, acts.Surrender) and case.state_before in _GRANTED_STATES
-    return (is_upheld or is_requested) and case.book.has_clause(clauses.CENTRAL_REVOCATION)
+    return is_upheld or is_requested
 
 
 def _make_void(part: TrackedPart, day: int) -> None:

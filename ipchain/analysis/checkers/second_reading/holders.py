@@ -25,14 +25,13 @@ from ipchain.analysis.checkers.second_reading.record import (
 from ipchain.analysis.checkers.second_reading.shares import Owners, are_same_owners
 from ipchain.foundation.names import OfficeId, PartyId
 from ipchain.rights import actions as acts
-from ipchain.rights import clauses
 
 _TREATY_ROUTES = ("madrid", "hague")
 
 
 def is_owner_correction(act: acts.Action | None, book: RecordBook) -> bool:
     """Return whether the act asks to correct an owner, under a law that allows that."""
-    return isinstance(act, acts.Correct) and act.field == "owner" and book.has_clause(clauses.CORRECTION_OF_OWNER)
+    return isinstance(act, acts.Correct) and act.field == "owner"
 
 
 def is_name_change(act: acts.Action | None) -> bool:
@@ -86,13 +85,13 @@ def check_owner_correction(act: acts.Correct, case: EntryContext) -> Reasons:
             request = acts.Correct(act.right, wrong_entry.entry, "owner", "", "", PartyId(wrong_entry.party))
             copies = (division.owner_entries[index] for index in _list_matching_entries(request, division))
             # A sale that was entered in an older division too is corrected there by a request of its own.
-            is_inherited = [copy.right == wrong_entry.right or not case.book.resolves_scope for copy in copies]
+            is_inherited = [copy.right == wrong_entry.right for copy in copies]
             yield "division-not-corrected", any(is_inherited)
 
 
 def _list_divisions_of_part(record: RightState, case: EntryContext) -> Iterator[RightState]:
     """Yield the right's divisions, and those that an own register split off the same part under an earlier name."""
-    title = record.titles.get(case.office) if case.book.resolves_scope else None
+    title = record.titles.get(case.office)
     for name in (*(title.former_rights if title else ()), record.name):
         divisions = _list_nearest_divisions(case.book.records[name], case)
         yield from (division for division in divisions if division is not record)
@@ -100,7 +99,7 @@ def _list_divisions_of_part(record: RightState, case: EntryContext) -> Iterator[
 
 def _list_nearest_divisions(record: RightState, case: EntryContext) -> Iterator[RightState]:
     """Yield the right's divisions. In place of one that this office's own register has left, yield those of that."""
-    follows_part = bool(case.record.titles) and case.book.resolves_scope and case.office != WIPO
+    follows_part = bool(case.record.titles) and case.office != WIPO
     for division in list_divisions(record, case.book):
         if follows_part and case.office not in division.titles:
             yield from _list_nearest_divisions(division, case)

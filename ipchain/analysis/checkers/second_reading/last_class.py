@@ -17,13 +17,12 @@ from ipchain.analysis.checkers.second_reading.record import (
     TrackedChallenge,
 )
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.clauses import LAST_CLASS
 
 
 def apply_losses(case: EntryContext) -> None:
     """End the parts and oppositions that have no class left, in the entry's right and all its relatives."""
     family = case.original_record
-    if not (family.offices_with_losses or family.has_partial_opposition) or not case.book.has_clause_now(LAST_CLASS):
+    if not (family.offices_with_losses or family.has_partial_opposition):
         return
 
     # A single cause ends nothing that the entry's own event does not show.

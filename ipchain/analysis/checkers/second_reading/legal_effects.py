@@ -16,7 +16,6 @@ from ipchain.analysis.checkers.second_reading.record import VALIDATION_ROUTE, WI
 from ipchain.analysis.checkers.second_reading.shown import Comparisons
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EffectShown
-from ipchain.rights import clauses
 from ipchain.rights.legal_profile import Effect, Kind, LegalProfile
 from ipchain.rights.treaty_states import EPO, EUROPEAN_PATENT_STATES
 
@@ -120,7 +119,7 @@ def _compare_european_territory(event: EffectShown, record: RightState, book: Re
 
     Some states need no request for validation, and a Unitary Patent may cover others.
     """
-    if record.european_grant is None or event.verb == "extend" or not book.has_clause(clauses.VALIDATION):
+    if record.european_grant is None or event.verb == "extend":
         return
     family = european_patent.list_family(record, book)
     parts = [(office, part) for member in family for office, part in member.parts.items()]

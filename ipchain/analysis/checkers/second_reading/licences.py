@@ -8,7 +8,6 @@ from msgspec.structs import replace
 
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER, add_term
 from ipchain.foundation.names import OfficeId, RightId
-from ipchain.rights import clauses
 from ipchain.rights.actions import License
 from ipchain.rights.crossing import LicenceTerms
 from ipchain.rights.legal_profile import LegalProfile, Term
@@ -80,7 +79,7 @@ def build_licence(
     term = Term(act.term_years, act.term_months, act.term_days)
     has_term = min(act.term_years, act.term_months, act.term_days) >= 0 and term != Term()
     # The duration is a provision of the contract (EUTMR Art. 25(2)(a)), which a late recordal does not change.
-    start_day = act.signed_on if 0 < act.signed_on < day and law.has(clauses.LICENCE_TERM) else day
+    start_day = act.signed_on if 0 < act.signed_on < day else day
     requested_until = add_term(start_day, term) if has_term else NEVER
     licence = GrantedLicence(law.office, act, start_day, requested_until, None, scope.offices, day)
     if by_owner:
@@ -94,8 +93,6 @@ def build_licence(
         if parent.start_day <= day < parent.end_day and until <= parent.end_day and _covers(parent, act, scope):
             goods = act.part_of or parent.act.part_of
             sublicence = licence._replace(act=replace(act, part_of=goods), end_day=until, parent_index=index)
-            if not law.has(clauses.RELATED_LICENCES):
-                return sublicence
             has_classes = goods == act.part_of or (bool(scope.classes) and scope.classes.issubset(goods))
             merits = (parent.start_day <= start_day, has_classes, parent.end_day, parent.office == law.office)
             options.append((merits, sublicence))
@@ -187,8 +184,7 @@ def note_published_licence(
     begins = foreign_licence.begins_on.toordinal()
     entry_day = foreign_licence.on_record_from.toordinal()
     licence = GrantedLicence(foreign_licence.office, act, begins, until, None, scope.offices, entry_day, act.right)
-    takes_longest = foreign_licence.entered_on is not None
-    licences.append(_attach_to_parent(licences, licence, scope, takes_longest=takes_longest) if parent else licence)
+    licences.append(_attach_to_parent(licences, licence, scope, takes_longest=True) if parent else licence)
 
 
 def note_recognised_licence(
@@ -207,10 +203,10 @@ def note_recognised_licence(
     states = tuple(code for code in named_codes if code in member_states.get(office, ()))
     act = _build_act(terms, states if states and office not in named_codes else (office,))
     scope = LicenceScope(frozenset((office,)), member_states)
-    start_day = min(terms.begins_on, day) if law.has(clauses.LICENCE_TERM) else day
+    start_day = min(terms.begins_on, day)
     licence = GrantedLicence(office, act, start_day, terms.until or NEVER, None, scope.offices, day, act.right)
     if terms.is_sublicence:
-        licence = _attach_to_parent(licences, licence, scope, takes_longest=law.has(clauses.RELATED_LICENCES))
+        licence = _attach_to_parent(licences, licence, scope, takes_longest=True)
     licences.append(licence)
 
 
@@ -240,8 +236,7 @@ def _attach_to_parent(
         is_long_enough = sublicence.end_day <= head.end_day
         return is_long_enough, head.start_day <= sublicence.start_day, head.end_day, head.office == sublicence.office
 
-    if takes_longest:
-        indices.sort(key=list_merits, reverse=True)
+    indices.sort(key=list_merits, reverse=True)
     return sublicence._replace(parent_index=indices[0] if indices else None)
 
 

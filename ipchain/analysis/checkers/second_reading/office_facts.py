@@ -10,7 +10,6 @@ from typing import Any, NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.rights import clauses
 from ipchain.rights.calendar import ClosingDays
 from ipchain.rights.legal_profile import Fact, Kind, LegalProfile, OppositionMode, Term, TermStart
 
@@ -90,7 +89,7 @@ class OfficeFacts(NamedTuple):
 
 def read_office_facts(profile: LegalProfile) -> OfficeFacts:
     """Read the period rules for each kind of right from an office's legal profile."""
-    closing = read_closing_days(profile) if profile.has(clauses.LAST_DAY_COUNTS) else None
+    closing = read_closing_days(profile)
     kinds = {}
     if not profile.is_known:
         unknown_periods = PeriodRules(

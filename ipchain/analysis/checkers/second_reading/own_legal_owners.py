@@ -15,7 +15,6 @@ from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
 from ipchain.analysis.checkers.second_reading.record import WIPO, Deal, RecordBook, RightState
 from ipchain.analysis.checkers.second_reading.shares import Owners, find_owners_after_sale
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.clauses import SAME_BUYER
 from ipchain.rights.legal_profile import Effect, LegalProfile
 
 
@@ -152,7 +151,7 @@ def _rank_rivals(
         return None
 
     owners = ((winner.grantee, 1, 1),)
-    has_one_buyer = book.has_clause_now(SAME_BUYER) and recorded.grantee == unrecorded.grantee
+    has_one_buyer = recorded.grantee == unrecorded.grantee
     if winner is unrecorded or has_one_buyer:
         return owners
 

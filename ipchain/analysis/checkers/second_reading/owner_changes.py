@@ -16,7 +16,6 @@ from ipchain.analysis.checkers.second_reading.record import LIVE_STATES, WIPO, E
 from ipchain.analysis.checkers.second_reading.shares import Owners, find_owners_after_sale, sum_shares_by_party
 from ipchain.foundation.names import OfficeId
 from ipchain.rights.actions import Assign, Decide, License, Pledge
-from ipchain.rights.clauses import SIGNING_DAY
 
 Grant = Assign | License | Pledge
 
@@ -55,7 +54,7 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
     for change in equal_changes if identity.first_reference else ():
         if identity.first_reference in change.first_references:
             return change
-    if case.stated_signing_day and case.book.has_clause_now(SIGNING_DAY):
+    if case.stated_signing_day:
         for change in sorted(equal_changes, key=lambda change: change.number):
             if _repeats_refiled_change(act, change, case):
                 return change
@@ -87,8 +86,6 @@ def find_requested_change(act: Assign, contract: Contract | None, case: EntryCon
 
 def _find_change_dated_elsewhere(act: Assign, changes: Sequence[OwnerChange], case: EntryContext) -> OwnerChange | None:
     """Find the change that one register has entered with this request's terms, and another with its day."""
-    if not case.book.has_clause_now(SIGNING_DAY):
-        return None
     day = case.stated_signing_day
     terms = list_terms(act)
     dated_entries = {contract.key for contract in list_contracts(case) if contract.stated_day == day}
@@ -101,7 +98,7 @@ def _find_change_dated_elsewhere(act: Assign, changes: Sequence[OwnerChange], ca
 
 def _find_requested_classes(act: Assign, case: EntryContext) -> set[int]:
     named_case = replace(case, record=case.book.records.get(act.right, case.record))
-    is_resolved = case.slice or (case.book.resolves_scope and not case.is_accepted)
+    is_resolved = case.slice or (not case.is_accepted)
     return set(state_scope(act, named_case if is_resolved else case).part_of)
 
 
@@ -173,7 +170,7 @@ def find_covered_registers(territory: Sequence[OfficeId], case: EntryContext) ->
     is_award = isinstance(case.act, Decide)  # which has no request, and counts from the day of the decision
     requested_on = case.day if is_award else min(case.request_day or case.day, case.day)
     is_designated = case.office != WIPO and case.office in case.record.treaty_offices
-    stays_at_office = is_award and is_designated and book.resolves_scope
+    stays_at_office = is_award and is_designated
     offices = set()
     for member in list_descendants(case.original_record, book):
         for office in member.titles.keys() - {WIPO}:

@@ -10,7 +10,6 @@ from ipchain.analysis.checkers.second_reading.licences import GrantedLicence, bu
 from ipchain.analysis.checkers.second_reading.record import EntryContext, RecordBook, RightState
 from ipchain.analysis.checkers.second_reading.territory import build_licence_scope, guess_covered_offices
 from ipchain.rights.actions import EndLicence, License
-from ipchain.rights.clauses import ROYALTY_BY_CONTRACT
 from ipchain.rights.contract_terms import digest_terms
 from ipchain.rights.legal_profile import Term
 
@@ -47,7 +46,7 @@ def identify(licence: GrantedLicence, case: EntryContext) -> GrantedLicence:
 def note_licence(act: License, case: EntryContext) -> int | None:
     """Note a refused licence, and return its index. None if it cannot bear on a royalty."""
     term = (act.term_years, act.term_months, act.term_days)
-    if not case.book.has_clause(ROYALTY_BY_CONTRACT) or case.event.reason in _FAULTS_OF_CONTRACT or min(term) < 0:
+    if case.event.reason in _FAULTS_OF_CONTRACT or min(term) < 0:
         return None
     start_day = act.signed_on if 0 < act.signed_on <= case.day else case.request_day or case.day
     end_day = add_term(start_day, Term(*term)) if any(term) else NEVER

@@ -22,7 +22,6 @@ from ipchain.analysis.checkers.second_reading.record import (
     Reasons,
     is_open_to_challenge,
 )
-from ipchain.rights.clauses import RESTORATION_UNDER_UNKNOWN_LAW
 from ipchain.rights.legal_profile import NO_LIMIT, NOT_OFFERED, Term
 
 
@@ -31,7 +30,7 @@ def check_restoration(case: EntryContext) -> Reasons:
 
     For a live part, only its priority can be restored; where the law is unknown, that is recorded without examination.
     """
-    if not case.is_law_known and (case.state_before in LIVE_STATES or not case.law.has(RESTORATION_UNDER_UNKNOWN_LAW)):
+    if not case.is_law_known and (case.state_before in LIVE_STATES):
         return
     if case.state_before in LIVE_STATES:
         yield from _check_priority_restoration(case)

@@ -48,7 +48,7 @@ class Scope(NamedTuple):
 
 def is_table_known(case: EntryContext) -> bool:
     """Return whether the entry's right is divided, its scope is resolved, and all its divisions are tracked."""
-    if not case.resolves_scope or not case.original_record.is_divided:
+    if not case.original_record.is_divided:
         return False
     return not any(member.contents_untracked_reason for member in list_descendants(case.original_record, case.book))
 

@@ -197,7 +197,7 @@ def _restate_notice(pledge: Deal, rival: Deal, record: RightState, book: RecordB
 
     own_references = {pledge.reference} if pledge.known_rival_reference else find_references(pledge)
     original = book.records.get(family_name, record)
-    family = contract_history.list_descendants(original, book) if book.resolves_scope else [record]
+    family = contract_history.list_descendants(original, book)
     requests: list[Deal | RefusedGrant] = [deal for member in family for deal in member.deals]
     requests += book.refused_grant_requests.get(family_name, ())
     known_references = {request.known_rival_reference for request in requests if request.reference in own_references}

@@ -10,7 +10,6 @@ from ipchain.analysis.checkers.second_reading.licences import LicenceScope
 from ipchain.analysis.checkers.second_reading.record import EntryContext
 from ipchain.foundation.names import OfficeId
 from ipchain.rights.actions import License
-from ipchain.rights.clauses import IMPORT_AS_STATED
 
 
 def list_regional_offices(state: OfficeId, case: EntryContext, live_offices: Collection[OfficeId]) -> set[OfficeId]:
@@ -46,9 +45,8 @@ def find_covered_offices(act: License, case: EntryContext, live_offices: Collect
 def find_imported_offices(codes: Collection[OfficeId], case: EntryContext, parts: set[OfficeId]) -> frozenset[OfficeId]:
     """Find the parts that an imported licence covers. If its codes reach none, that is the importing office's."""
     offices = parts.intersection(codes)
-    if case.book.has_clause(IMPORT_AS_STATED):
-        for code in codes:
-            offices |= list_regional_offices(code, case, {case.office} if code in parts else parts)
+    for code in codes:
+        offices |= list_regional_offices(code, case, {case.office} if code in parts else parts)
     return frozenset(offices or {case.office})
 
 
@@ -79,7 +77,7 @@ def find_unsold_classes(goods: tuple[int, ...], offices: Collection[OfficeId], c
 def build_licence_scope(covered_offices: frozenset[OfficeId], case: EntryContext) -> LicenceScope:
     """Build the scope by which this register judges a licence for these offices."""
     kept_offices = covered_offices.intersection(case.kept_offices or ())
-    classes = find_unsold_classes((), kept_offices or covered_offices, case) if case.book.resolves_scope else ()
+    classes = find_unsold_classes((), kept_offices or covered_offices, case)
     return LicenceScope(
         covered_offices, case.book.member_states, kept_offices, case.has_recorded_head, frozenset(classes)
     )

@@ -126,7 +126,7 @@ def _find_violation(case: EntryContext, before: Owners, after: Owners) -> str:
         may_be_barred = case.reading.barring_owners or any(change.is_uncertain for change in list_changes(case))
         # Another division may have some of the offices and classes that it states.
         states_pairs = isinstance(act, Assign) and bool(act.territory and act.part_of)
-        may_lack_pair = states_pairs and not case.slice and case.book.resolves_scope and case.record.is_divided
+        may_lack_pair = states_pairs and not case.slice and case.record.is_divided
         if event.reason == "not-owner" and may_assign and not (may_be_barred or may_lack_pair):
             return "one-owner.owner-refused"
         return "" if is_unchanged else "one-owner.moved-without-effect"
