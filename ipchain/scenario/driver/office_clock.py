@@ -61,7 +61,7 @@ class OfficeClock:
         self._base_reading = self._read_exactly(now)
         self._base_time = now
         if not errors:
-            # Released plugins compare a block's date with this clock, and would refuse every block if it stayed behind.
+            # A plugin may compare a block's date with this clock, and would refuse every block if it stayed behind.
             self._base_reading = max(self._base_reading, now)
 
         self.errors = tuple(errors)
