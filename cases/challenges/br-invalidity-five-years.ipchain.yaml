@@ -3,7 +3,6 @@ title: Until when can a Brazilian mark be declared invalid?
 description: |
   In law: the action is barred five years after the grant, here in March 2031.
   Source: Lei 9.279/1996 of Brazil Art. 174
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [BR]
 parties:

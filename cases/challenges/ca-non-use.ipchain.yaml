@@ -3,7 +3,6 @@ title: From when can a Canadian mark be attacked for non-use?
 description: |
   In law: after three years from the registration.
   Source: Trademarks Act of Canada s. 45(1)
-law: 2027-01
 calendar: 2026-03-04  # Wednesday
 offices: [CA]
 parties:

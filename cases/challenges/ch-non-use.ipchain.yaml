@@ -3,7 +3,6 @@ title: From when can a Swiss mark be attacked for non-use?
 description: |
   In law: five years after the three months for oppositions have ended.
   Source: Swiss MSchG Art. 12(1), 35a(2)(a)
-law: 2027-01
 calendar: 2026-03-02  # Monday
 offices: [CH]
 parties:

@@ -3,7 +3,6 @@ title: Until when can the owner of an earlier mark have a Chinese mark declared 
 description: |
   In law: for five years from the registration, here until April 2031.
   Source: Trademark Law of China (2019) Art. 45
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

@@ -3,7 +3,6 @@ title: Can a German mark be renewed after it was declared invalid in its grace p
 description: |
   In law: it cannot. It never had effect.
   Source: MarkenG ss. 47(2), 52(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: From when do the five years for use run if a German mark was opposed?
 description: |
   In law: from the final decision on the opposition.
   Source: MarkenG ss. 26(5), 49(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

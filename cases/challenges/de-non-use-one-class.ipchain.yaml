@@ -3,7 +3,6 @@ title: What becomes of a German mark that was used for one of its two classes?
 description: |
   In law: five years after it could last be opposed, class 9 is revoked from the day of the request. Class 25 stays.
   Source: MarkenG ss. 49(1), (3), 52(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: Can a German patent be attacked as invalid while it can still be opposed?
 description: |
   In law: the action is not admitted until no opposition is possible or pending.
   Source: PatG s. 81(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: Until when can the true inventor claim a German patent from an owner in g
 description: |
   In law: for two years from the grant. They end with 1 March 2029.
   Source: PatG s. 8
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

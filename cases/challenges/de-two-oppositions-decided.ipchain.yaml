@@ -3,7 +3,6 @@ title: What is left of a German mark if one opposition fails and another succeed
 description: |
   In law: the mark is cancelled for that class only, from the outset.
   Source: MarkenG ss. 43(2), (4), 52(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: From when is an EU mark lost that is declared invalid for one class?
 description: |
   In law: for that class it is deemed never to have had effect.
   Source: EUTMR Art. 62(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EM]
 parties:

@@ -3,7 +3,6 @@ title: From when can an EU mark be attacked for non-use, and from when is it los
 description: |
   In law: after five years from the registration, not from the filing. It is lost from the day of the request.
   Source: EUTMR Art. 58(1)(a), 62(1)
-law: 2027-01
 calendar: 2026-03-02  # Monday
 offices: [EM]
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: a surrender declared after the request is valid only if the request fails. The mark is lost from the day of
   the request.
   Source: EUTMR Art. 57(2), 62(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EM]
 parties:

@@ -3,7 +3,6 @@ title: From when is a European patent lost that is revoked in opposition?
 description: |
   In law: the application and the patent are deemed to have had no effect from the outset.
   Source: EPC Art. 68, 99(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EP]
 parties:

@@ -3,7 +3,6 @@ title: Who owns a French mark after a court has upheld a claim to it?
 description: |
   In law: the person whose rights the filing violated.
   Source: Code de la propriété intellectuelle Art. L712-6
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: {FR: {}, QP: {name: Court, near: FR, role: court}}
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: use with the owner's consent counts as the owner's. The class that nobody used is lost from the day of the
   request.
   Source: Code de la propriété intellectuelle Art. L714-5, L716-3
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [FR]
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: an order that transfers the mark is entered in the register. The duty to ask for consent binds the co-owner,
   not the court.
   Source: Trade Marks Act 1994 ss. 23(4), 25(2)(e)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: {GB: {}, QP: {name: Court, near: GB, role: court}}
 parties:

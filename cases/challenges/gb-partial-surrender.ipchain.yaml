@@ -3,7 +3,6 @@ title: Can a UK mark be given up for one class?
 description: |
   In law: it can, and stays for the others.
   Source: Trade Marks Act 1994 s. 45(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [GB]
 parties:

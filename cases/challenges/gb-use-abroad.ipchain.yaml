@@ -3,7 +3,6 @@ title: Does use in Germany save the UK designation of a mark?
 description: |
   In law: the mark must be used in the United Kingdom.
   Source: Trade Marks Act 1994 s. 46(1)(a)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [GB, DE]
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: use that begins after the five years, and more than three months before the request, prevents the
   revocation.
   Source: Trade Marks Act 1994 s. 46(1)(a), (3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [GB]
 parties:

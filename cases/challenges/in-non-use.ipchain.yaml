@@ -3,7 +3,6 @@ title: From when can an Indian mark be attacked for non-use?
 description: |
   In law: five years from the entry in the register must have passed three months before the request.
   Source: Trade Marks Act 1999 of India s. 47(1)(b)
-law: 2027-01
 calendar: 2026-03-03  # Tuesday
 offices: [IN]
 parties:

@@ -3,7 +3,6 @@ title: From when is a Japanese patent lost that is declared invalid?
 description: |
   In law: it is deemed never to have existed.
   Source: Patent Act of Japan Art. 123, 125
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP]
 parties:

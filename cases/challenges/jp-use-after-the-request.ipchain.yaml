@@ -3,7 +3,6 @@ title: Does use save a Japanese mark if it begins after the request?
 description: |
   In law: the three years before the request decide. The mark is lost from the day of the request.
   Source: Trademark Act of Japan Art. 50, read in a summary
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP]
 parties:

@@ -3,7 +3,6 @@ title: Can a descriptive Korean mark be declared invalid after seven years?
 description: |
   In law: yes. The limit of five years bars earlier rights, not absolute grounds.
   Source: Trademark Act of Korea Art. 33, 122(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [KR]
 parties:

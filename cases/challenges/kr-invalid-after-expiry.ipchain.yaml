@@ -3,7 +3,6 @@ title: Can a Korean mark be declared invalid after it was given up?
 description: |
   In law: the trial can be requested even after the right has ended.
   Source: Trademark Act of Korea Art. 117(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [KR]
 parties:

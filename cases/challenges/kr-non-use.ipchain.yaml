@@ -3,7 +3,6 @@ title: From when can a Korean mark be attacked for non-use, and from when is it 
 description: |
   In law: after three years without use. It is lost from the day of the request.
   Source: Trademark Act of Korea Art. 119(1)(iii), (6)
-law: 2027-01
 calendar: 2026-03-03  # Tuesday
 offices: [KR]
 parties:

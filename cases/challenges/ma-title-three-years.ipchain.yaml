@@ -3,7 +3,6 @@ title: Until when can a Moroccan mark be claimed from an owner in good faith?
 description: |
   In law: for three years from the registration, here until March 2029.
   Source: Loi 17-97 of Morocco Art. 142
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [MA]
 parties:

@@ -3,7 +3,6 @@ title: Can a country be designated again after the obstacle there has gone?
 description: |
   In law: a later request extends the registration from the day on which it is recorded.
   Source: Madrid Protocol Art. 3ter(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP, DE]
 parties:

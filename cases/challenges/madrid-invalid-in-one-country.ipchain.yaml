@@ -3,7 +3,6 @@ title: Does the invalidation of one designation touch the others?
 description: |
   In law: it concerns the effects in that country alone.
   Source: Madrid Regulations Rule 19; Madrid Protocol Art. 4(1)(a)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [GB, CH, DE]
 parties:

@@ -3,7 +3,6 @@ title: From when can a Norwegian mark be attacked for non-use, and from when is 
 description: |
   In law: after five years from the registration. It is lost from the day of the request.
   Source: Varemerkeloven ss. 37, 44
-law: 2027-01
 calendar: 2026-03-03  # Tuesday
 offices: [NO]
 parties:

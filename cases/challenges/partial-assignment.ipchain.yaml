@@ -3,7 +3,6 @@ title: Can a German mark be sold for one of its classes?
 description: |
   In law: the registration is divided. The seller keeps class 9, and can no longer license class 25.
   Source: MarkenG s. 27(1), (4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

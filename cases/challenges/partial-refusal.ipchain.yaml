@@ -3,7 +3,6 @@ title: Does a clash in one class cost a Chinese designation its other class too?
 description: |
   In law: only class 9 is refused; class 25 goes on and can be licensed.
   Source: Trademark Regulations of China Art. 21; Madrid Regulations Rule 17(2)(vi)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN, IB]
 parties:

@@ -3,7 +3,6 @@ title: Does use save a Singapore mark if it stopped six years ago?
 description: |
   In law: a mark is also revoked if its use was suspended for five years, from the day of the request.
   Source: Trade Marks Act 1998 of Singapore s. 22(1)(b), (7)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [SG]
 parties:

@@ -3,7 +3,6 @@ title: May two parties oppose one German mark?
 description: |
   In law: both oppositions stand.
   Source: MarkenG ss. 42(1), 43(3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: Can the holder of a deferred Swiss design have it published at once?
 description: |
   In law: yes, at any time. Until then the office keeps it secret.
   Source: DesG Art. 26(2), (3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH, DE]
 parties:

@@ -3,7 +3,6 @@ title: Can the publication of a Swiss design be deferred by 31 months?
 description: |
   In law: no, by 30 at most.
   Source: DesG Art. 26(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH]
 parties:

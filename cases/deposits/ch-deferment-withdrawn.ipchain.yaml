@@ -3,7 +3,6 @@ title: Who can read a deferred Swiss design that is given up before its day of p
 description: |
   In law: only the office; it stays secret for good.
   Source: DesG Art. 26(3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH, DE]
 parties:

@@ -3,7 +3,6 @@ title: How long can a Swiss application for a plant variety claim a German one?
 description: |
   In law: for twelve months.
   Source: Sortenschutzgesetz (Switzerland) Art. 11(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH, DE]
 parties:

@@ -3,7 +3,6 @@ title: Can Swiss copyright be sold?
 description: |
   In law: yes, unlike German copyright.
   Source: URG Art. 16(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH]
 parties:

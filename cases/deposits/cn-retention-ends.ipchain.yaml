@@ -3,7 +3,6 @@ title: What becomes of personal data in China when the time for keeping them is 
 description: |
   In law: they must be deleted without a request.
   Source: PRC Personal Information Protection Law Art. 47 no. 2
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN, JP]
 parties:

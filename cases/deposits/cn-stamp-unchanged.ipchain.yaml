@@ -3,7 +3,6 @@ title: What may a Chinese court take from data whose fingerprint is on a ledger?
 description: |
   In law: that they were not changed after the entry, if the check agrees. Whether they were true is examined apart.
   Source: Online Litigation Rules of the People's Courts (2021) Art. 16, 18
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

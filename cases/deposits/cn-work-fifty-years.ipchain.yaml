@@ -3,7 +3,6 @@ title: When does Chinese copyright end if the author died in March 1976?
 description: |
   In law: with 31 December 2026, the fiftieth year after the death.
   Source: PRC Copyright Law Art. 23
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

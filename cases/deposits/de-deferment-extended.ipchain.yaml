@@ -3,7 +3,6 @@ title: Is the picture of a deferred German design published if the extension fee
 description: |
   In law: yes, when the 30 months are over, and protection goes on.
   Source: DesignG s. 21(1) to (3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE, CH]
 parties:

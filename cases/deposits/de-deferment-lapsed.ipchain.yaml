@@ -3,7 +3,6 @@ title: What becomes of a deferred German design whose extension fee is not paid 
 description: |
   In law: protection ends then. That the picture stays unpublished is unverified.
   Source: DesignG s. 21(2), (4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE, CH]
 parties:
@@ -15,10 +14,10 @@ steps:
       confidential: {to: [DE], text: A lamp like a drop., release: 30 months}}
   - jump: 912 days  # Thursday 2028-07-13
   - id: last-day
-    license: {right: lamp, at_office: DE, from: lumen, to: umbra, territory: [DE]}
+    assign: {right: lamp, at_office: DE, from: lumen, to: umbra}
   - jump: 1 day  # Friday 2028-07-14
   - id: fee
-    pay: {right: lamp, at_office: DE, by: lumen, for: extension-fee}
+    pay: {right: lamp, at_office: DE, by: umbra, for: extension-fee}
 expect:
   - at_end: {right: lamp, status: expired}
   - outcome: {step: last-day, is: committed}

@@ -3,7 +3,6 @@ title: Does use that was proved by a deposit save a German mark?
 description: |
   In law: yes, if it falls into the five years before the request. The model takes the proof as genuine.
   Source: MarkenG s. 49(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

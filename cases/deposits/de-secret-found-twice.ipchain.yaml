@@ -3,7 +3,6 @@ title: Does a German trade secret exclude somebody who finds the same later?
 description: |
   In law: no. Both hold a secret, and each can license its own.
   Source: GeschGehG ss. 2 no. 2, 3(1) no. 1, 3(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: Is a German trade secret protected after its holder has published it?
 description: |
   In law: no. What is readily accessible is no secret.
   Source: GeschGehG s. 2 no. 1(a)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: When does a German plant variety end that was granted in March 2028?
 description: |
   In law: with 31 December 2053, the twenty-fifth calendar year after the grant.
   Source: SortSchG s. 13
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: Until when can anybody object that a German plant variety is not new?
 description: |
   In law: until the grant, however long that takes.
   Source: SortSchG s. 25(3) no. 1
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

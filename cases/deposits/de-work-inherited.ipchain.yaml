@@ -3,7 +3,6 @@ title: Can the heir of a German author take the copyright, and sell it?
 description: |
   In law: the heir takes it, and can no more sell it than the author could.
   Source: UrhG ss. 28(1), 29(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

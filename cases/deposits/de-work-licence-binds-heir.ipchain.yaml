@@ -3,7 +3,6 @@ title: Does a licence of a German work outlast a change of owner?
 description: |
   In law: yes, it stays in effect.
   Source: UrhG s. 33
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

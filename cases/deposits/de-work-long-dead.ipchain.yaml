@@ -3,7 +3,6 @@ title: Is a work protected in Germany in 2026 if its author died in 1955, or in 
 description: |
   In law: the first has been free since 1 January 2026; the second is protected until the year ends.
   Source: UrhG ss. 64, 69
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: Can German copyright be pledged?
 description: |
   In law: no. What cannot be transferred cannot be pledged.
   Source: UrhG s. 29(1); BGB s. 1274(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

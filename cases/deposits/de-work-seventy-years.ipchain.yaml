@@ -3,7 +3,6 @@ title: When does German copyright end if the author dies in 2030?
 description: |
   In law: with 31 December 2100. It needs no entry, and can be licensed but not sold.
   Source: UrhG ss. 29, 64, 69; Berne Convention Art. 5(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

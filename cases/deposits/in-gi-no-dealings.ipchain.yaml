@@ -3,7 +3,6 @@ title: Can an Indian geographical indication be sold, licensed or pledged?
 description: |
   In law: none of these.
   Source: Geographical Indications Act 1999 s. 24
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [IN]
 parties:

@@ -3,7 +3,6 @@ title: How long does an Indian geographical indication last?
 description: |
   In law: ten years from the application, and ten more with each renewal.
   Source: Geographical Indications Act 1999 ss. 16(1), 18(1), (3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [IN]
 parties:

@@ -3,7 +3,6 @@ title: Is a plant variety still protected 20 years after its grant?
 description: |
   In law: yes. The term runs from the grant, and lasts at least 20 years.
   Source: UPOV 1991 Art. 19; SortSchG s. 13
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

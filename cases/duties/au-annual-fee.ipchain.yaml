@@ -3,7 +3,6 @@ title: Does an Australian patent application owe renewal fees?
 description: |
   In law: yes, from the fourth anniversary of its filing, granted or not, with six months of grace.
   Source: IP Australia on maintaining a patent; Halfords on renewing Australian patents
-law: 2027-01
 calendar: 2026-01-15  # Thursday
 offices: [AU]
 parties:

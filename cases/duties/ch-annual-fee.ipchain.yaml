@@ -3,7 +3,6 @@ title: Until when can the first Swiss annual fee be paid?
 description: |
   In law: it is for the fourth year, falls due at the end of the month of filing, and is taken for six more months.
   Source: PatV Art. 18
-law: 2027-01
 calendar: 2026-01-15  # Thursday
 offices: [CH]
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: an application owes none. After the grant, a fee can be made up for six months; otherwise the patent has
   ended on the day when it was due, so no royalty is owed from then on.
   Source: Patent Law Art. 43; Implementing Regulations Art. 115
-law: 2027-01
 calendar: 2026-01-15  # Thursday
 offices: [CN]
 parties:

@@ -3,7 +3,6 @@ title: Can the co-owners of a Chinese patent agree not to share royalties?
 description: |
   In law: yes, their agreement comes first.
   Source: Patent Law Art. 14
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

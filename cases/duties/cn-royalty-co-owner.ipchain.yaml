@@ -3,7 +3,6 @@ title: Must the co-owner of a Chinese patent share its royalties?
 description: |
   In law: yes, they are distributed among the co-owners.
   Source: Patent Law Art. 14
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

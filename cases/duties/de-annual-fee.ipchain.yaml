@@ -4,7 +4,6 @@ description: |
   In law: filed on 15 January 2026, it falls due on 31 January 2028. It is payable until 31 March, with a surcharge
   until 31 July; then the patent lapses.
   Source: PatG ss. 17, 20(1); PatKostG ss. 3(2), 7(1)
-law: 2027-01
 calendar: 2026-01-15  # Thursday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: Does a German patent application owe annual fees?
 description: |
   In law: yes, from the third year; unpaid, it counts as withdrawn.
   Source: PatG ss. 17, 58(3); PatKostG s. 7(1)
-law: 2027-01
 calendar: 2026-01-15  # Thursday
 offices: [DE]
 parties:

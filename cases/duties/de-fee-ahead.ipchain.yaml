@@ -3,7 +3,6 @@ title: How early can a German annual fee be paid?
 description: |
   In law: at the earliest one year before it falls due.
   Source: PatKostG s. 5(2)
-law: 2027-01
 calendar: 2026-01-15  # Thursday
 offices: [DE]
 parties:

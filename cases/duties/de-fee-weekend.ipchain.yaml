@@ -3,7 +3,6 @@ title: Can a German annual fee be paid on Monday if its last day is a Saturday?
 description: |
   In law: yes. The sixth month after 31 March 2028 ends on Saturday 30 September.
   Source: PatKostG s. 7(1); BGB s. 193
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [DE]
 parties:

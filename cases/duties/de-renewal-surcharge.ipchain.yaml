@@ -3,7 +3,6 @@ title: What does the late renewal of a German mark in four classes cost?
 description: |
   In law: 750 euros and 260 for the fourth class, each with a surcharge of 50.
   Source: PatKostG s. 7(3), nos. 332 100 to 332 301
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: What does a German utility model owe after six years?
 description: |
   In law: 210 euros fall due after three years and 350 after six; after two months each costs 50 more.
   Source: GebrMG s. 23(2); PatKostG ss. 3(2), 7(1), nos. 322 100 to 322 201
-law: 2027-01
 calendar: 2026-01-15  # Thursday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: What does the late renewal of an EU mark in two classes cost?
 description: |
   In law: 850 euros and 50 for the second class, and a quarter more within six months after the term.
   Source: EUTMR Art. 53(3); the fees as told by IP-Coster and Hellmich
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EM]
 parties:

@@ -3,7 +3,6 @@ title: How early does the EPO take a renewal fee?
 description: |
   In law: six months ahead for the third year, and three months ahead for later years.
   Source: EPC Art. 86(1); Rule 51(1)
-law: 2027-01
 calendar: 2026-01-15  # Thursday
 offices: [EP]
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: yes. The filing fee covers only the first year; the second falls due at the end of the month of the
   anniversary, with six months of grace.
   Source: Code de la propriété intellectuelle L612-19, L613-22, R613-46
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [FR]
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: 90 pounds fall due at the end of the month of the fourth anniversary. The first month after it is free,
   and each further one costs 32.
   Source: GOV.UK, Renew a patent; UKIPO fee table of April 2026, as told in a public file
-law: 2027-01
 calendar: 2026-05-12  # Tuesday
 offices: [GB]
 parties:

@@ -3,7 +3,6 @@ title: What does an Italian patent owe a month after its first annual fee fell d
 description: |
   In law: filed on 21 April 2014, it owes 60 euros by 30 April 2018, and 100 more in the six months after that.
   Source: Chamber of Commerce of Avellino on annual fees, with this example
-law: 2027-01
 calendar: 2014-04-21  # Monday
 offices: [IT]
 parties:

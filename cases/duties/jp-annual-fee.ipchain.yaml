@@ -3,7 +3,6 @@ title: When does a Japanese patent owe the fee for its fourth year?
 description: |
   In law: before the third year from its registration ends, or within six months after that.
   Source: Patent Act Art. 107, 108(2), 112
-law: 2027-01
 calendar: 2026-01-15  # Thursday
 offices: [JP]
 parties:

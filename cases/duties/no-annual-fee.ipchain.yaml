@@ -3,7 +3,6 @@ title: In which months does Norway take the first annual fees?
 description: |
   In law: from six months before the end of the month in which the third year begins, until six months after it.
   Source: Patentloven ss. 41, 51
-law: 2027-01
 calendar: 2026-01-15  # Thursday
 offices: [NO]
 parties:

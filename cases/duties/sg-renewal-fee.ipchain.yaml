@@ -4,7 +4,6 @@ description: |
   In law: filed on 1 June 2013 and granted on 10 January 2017, it is due on 1 June 2017: from three months before
   until six months after.
   Source: IPOS on managing patents; the example is that of PatentRenewal
-law: 2027-01
 calendar: 2013-06-01  # Saturday
 offices: [SG]
 parties:

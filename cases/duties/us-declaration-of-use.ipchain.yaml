@@ -4,7 +4,6 @@ description: |
   In law: no. The owner declares in the sixth year after registration, or six months later with a surcharge;
   otherwise the registration is cancelled.
   Source: 15 USC 1058(a); the fees as told by LegalClarity and the USPTO
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US]
 parties:

@@ -3,7 +3,6 @@ title: Does a US design patent owe maintenance fees?
 description: |
   In law: no fee may be set for it.
   Source: 35 USC 41(b)(3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US]
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: from three years after the grant; after three and a half with a surcharge, until the fourth anniversary.
   That is a Sunday here, so Monday is in time.
   Source: 35 USC 41(b); the window and the amounts as told by Readydone
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US]
 parties:

@@ -3,7 +3,6 @@ title: What does a licensee owe at 1,000 USD a quarter for the last year of a US
 description: |
   In law: only the year before the expiry, even if the licence claims more.
   Source: Kimble v. Marvel (2015), read in law firms' summaries
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US]
 parties:

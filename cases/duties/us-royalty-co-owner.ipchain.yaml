@@ -3,7 +3,6 @@ title: Must the co-owner of a US patent share its royalties?
 description: |
   In law: no, each may use the patent without accounting to the others.
   Source: 35 USC 262
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US]
 parties:

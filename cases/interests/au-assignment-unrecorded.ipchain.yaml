@@ -3,7 +3,6 @@ title: What is an assignment worth in Australia that only another office has rec
 description: |
   In law: the buyer owns the mark, but a third party may still rely on the register.
   Source: Trade Marks Act 1995 s. 22
-law: 2027-03
 calendar: 2026-01-13
 offices: [EM, AU, RU]
 parties:

@@ -3,7 +3,6 @@ title: Does a recorded licence under an Australian patent bind a later buyer?
 description: |
   In law: it does. The patentee deals subject to the rights on the register.
   Source: Patents Act 1990 ss. 187, 189(1)
-law: 2027-03
 calendar: 2026-01-13
 offices: [AU]
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: by the words of the statute, the second buyer: an unrecorded transfer is void against a recorded one, with
   no exception for knowledge. Case law was not read.
   Source: Patent Act of Canada s. 49(4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CA]
 parties:

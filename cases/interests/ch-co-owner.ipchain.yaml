@@ -3,7 +3,6 @@ title: What may a co-owner of a Swiss patent do alone?
 description: |
   In law: it may sell its share. A licence needs the other's consent.
   Source: Swiss PatG Art. 33(2), 34(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH]
 parties:

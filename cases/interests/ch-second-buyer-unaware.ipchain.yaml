@@ -3,7 +3,6 @@ title: Who owns a Swiss mark if the second buyer records first, and did not know
 description: |
   In law: the second buyer. An unrecorded sale does not bind those who are unaware of it.
   Source: Swiss MSchG Art. 17(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH]
 parties:

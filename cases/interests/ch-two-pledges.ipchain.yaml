@@ -3,7 +3,6 @@ title: Which of two pledges of a Swiss mark ranks first, the older or the one re
 description: |
   In law: the one recorded first, if its holder was in good faith.
   Source: Swiss MSchG Art. 19(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH]
 parties:

@@ -3,7 +3,6 @@ title: Does an unrecorded licence bind the buyer of a Swiss patent who is in goo
 description: |
   In law: it has no effect against that buyer.
   Source: Swiss PatG Art. 34(3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH]
 parties:

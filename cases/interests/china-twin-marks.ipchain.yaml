@@ -4,7 +4,6 @@ description: |
   In law: equal marks for the same goods move together. The office asks for the other mark too; without it the request
   counts as abandoned.
   Source: Trademark Law of China (2019) Art. 42; Trademark Regulations Art. 31
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

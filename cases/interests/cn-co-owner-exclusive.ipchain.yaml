@@ -3,7 +3,6 @@ title: May a co-owner of a Chinese patent grant an exclusive licence alone?
 description: |
   In law: only a simple licence is free; all else needs the other's consent.
   Source: Patent Law of China (2020) Art. 14
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

@@ -3,7 +3,6 @@ title: May a pledged Chinese mark be licensed or sold?
 description: |
   In law: only with the creditor's consent.
   Source: Civil Code of China Art. 444
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

@@ -3,7 +3,6 @@ title: Can two equal Chinese marks be sold together, and a third for other goods
 description: |
   In law: only marks for the same or similar goods must move together.
   Source: Trademark Law of China (2019) Art. 42
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

@@ -3,7 +3,6 @@ title: Does a second exclusive licensee of a Chinese mark get a right if it knew
 description: |
   In law: it does not. An unrecorded licence yields only to a third party in good faith, so the first prevails.
   Source: Trademark Law (2019) Art. 43(3)
-law: 2027-03
 calendar: 2020-01-14
 offices: [CN]
 parties:

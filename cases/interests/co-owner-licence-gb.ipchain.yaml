@@ -4,7 +4,6 @@ description: |
   In law: the other co-owner must consent. The statute forbids the act; that the register refuses the entry is the
   model's choice.
   Source: Trade Marks Act 1994 s. 23(4)(a)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [GB]
 parties:

@@ -3,7 +3,6 @@ title: May one co-owner of a Chinese patent grant a simple licence?
 description: |
   In law: without an agreement to the contrary, each co-owner may.
   Source: Patent Law of China (2020) Art. 14
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

@@ -3,7 +3,6 @@ title: Can the German office correct an applicant that it has entered by an obvi
 description: |
   In law: it can, on request or of its own motion. The wrong party then has nothing to assign.
   Source: MarkenG § 45(1)
-law: 2027-03
 calendar: 2026-01-13  # Tuesday
 offices: [DE, EM, US]
 parties:

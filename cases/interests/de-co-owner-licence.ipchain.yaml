@@ -3,7 +3,6 @@ title: Can one of two owners license a German patent alone?
 description: |
   In law: no. The co-owners dispose of the patent only together.
   Source: BGB s. 747, sentence 2
-law: 2027-03
 calendar: 2026-01-13
 offices: [DE]
 parties:

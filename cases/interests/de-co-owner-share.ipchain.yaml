@@ -3,7 +3,6 @@ title: May a co-owner of a German mark sell its share alone?
 description: |
   In law: each may dispose of its own share.
   Source: BGB s. 747; MarkenG s. 27(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

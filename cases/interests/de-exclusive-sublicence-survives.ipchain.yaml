@@ -3,7 +3,6 @@ title: Does an exclusive sub-licence under a German patent outlive the head lice
 description: |
   In law: as a rule it does. The decision concerns copyright; the patent senate agreed with it.
   Source: BGH I ZR 24/11 (Take Five), from a secondary source
-law: 2027-03
 calendar: 2026-01-13
 offices: [DE]
 parties:

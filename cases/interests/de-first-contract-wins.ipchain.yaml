@@ -3,7 +3,6 @@ title: Who owns a German mark if the second buyer records first, and did not kno
 description: |
   In law: the first buyer. The contract transfers the mark, and the entry gives only a presumption.
   Source: BGB ss. 398, 413; MarkenG ss. 27(1), 28(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: Can an insolvent owner sell a German mark?
 description: |
   In law: the power to dispose passes to the administrator; a sale by the debtor has no effect.
   Source: MarkenG s. 29(3); InsO ss. 80(1), 81(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

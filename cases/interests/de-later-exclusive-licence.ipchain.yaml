@@ -3,7 +3,6 @@ title: Does an exclusive licence end a simple one that was granted before?
 description: |
   In law: it does not.
   Source: MarkenG s. 30(5)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: May the owner give up the class of a German mark for which a licence is o
 description: |
   In law: only with the licensee's consent.
   Source: MarkenG s. 48
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: Does a former creditor have to consent to the surrender of a German mark?
 description: |
   In law: only a person who is still on record must.
   Source: MarkenG s. 48(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: May the owner give up a German mark with a recorded pledge?
 description: |
   In law: only with the creditor's consent.
   Source: MarkenG ss. 29(1), (2), 48(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

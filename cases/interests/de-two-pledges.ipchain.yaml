@@ -3,7 +3,6 @@ title: Which of two pledges of a German mark ranks first, the older or the one r
 description: |
   In law: the older one. Pledges rank by the time of their creation.
   Source: BGB ss. 1209, 1273(2); MarkenG s. 29(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

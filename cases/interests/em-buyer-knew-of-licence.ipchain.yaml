@@ -3,7 +3,6 @@ title: Does an unrecorded licence bind the buyer of an EU mark who knew of it?
 description: |
   In law: it does.
   Source: EUTMR Art. 27(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EM]
 parties:

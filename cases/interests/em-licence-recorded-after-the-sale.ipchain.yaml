@@ -3,7 +3,6 @@ title: Does a licence of an EU mark bind a buyer who bought without notice befor
 description: |
   In law: it does not, even if the licence is recorded before the assignment.
   Source: EUTMR Art. 27(1)
-law: 2027-04
 calendar: 2026-01-13  # Tuesday
 offices: [EM]
 parties:

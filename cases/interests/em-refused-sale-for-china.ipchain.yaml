@@ -3,7 +3,6 @@ title: Does a refused assignment for China alone take the EU mark from its unrec
 description: |
   In law: it does not. The second buyer acquired no right in the EU mark.
   Source: EUTMR Art. 27(1)
-law: 2027-04
 calendar: 2026-01-13  # Tuesday
 offices: [DE, EM, CN]
 parties:

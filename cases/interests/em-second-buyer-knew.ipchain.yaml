@@ -3,7 +3,6 @@ title: Who owns an EU mark if the second buyer records first, but knew of the fi
 description: |
   In law: the first buyer. An unrecorded sale binds those who knew of it.
   Source: EUTMR Art. 27(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EM]
 parties:

@@ -3,7 +3,6 @@ title: May the owner give up an EU mark with a recorded pledge?
 description: |
   In law: only with the creditor's agreement.
   Source: EUTMR Art. 57(3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EM]
 parties:

@@ -3,7 +3,6 @@ title: Does an unrecorded sale of an EU mark bind a later buyer who did not know
 description: |
   In law: a sale has effect against others only from its entry, so Umbra keeps the mark.
   Source: EUTMR Art. 27(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EM]
 parties:

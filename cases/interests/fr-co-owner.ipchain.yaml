@@ -3,7 +3,6 @@ title: Which licence may a co-owner of a French patent grant alone?
 description: |
   In law: a simple one, after notice to the others. An exclusive one needs their consent.
   Source: Code de la propriété intellectuelle Art. L613-29(c), (d)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [FR]
 parties:

@@ -3,7 +3,6 @@ title: Who owns a French patent if the second buyer records first, but knew of t
 description: |
   In law: the first buyer. An unrecorded sale binds those who knew of it.
   Source: Code de la propriété intellectuelle Art. L613-9
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [FR]
 parties:

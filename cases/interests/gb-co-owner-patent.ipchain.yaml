@@ -3,7 +3,6 @@ title: May a co-owner of a UK patent mortgage or sell its share alone?
 description: |
   In law: both need the other's consent.
   Source: Patents Act 1977 s. 36(3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [GB]
 parties:

@@ -3,7 +3,6 @@ title: Who owns a UK mark if the second buyer records first, and did not know of
 description: |
   In law: the second buyer. An unrecorded sale does not bind those who are unaware of it.
   Source: Trade Marks Act 1994 s. 25(3)(a)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [GB]
 parties:

@@ -3,7 +3,6 @@ title: Does a change of name at WIPO reach the designations of a design, and the
 description: |
   In law: the designations only. The national design is no part of the international registration.
   Source: Hague Regulations Rule 21(1)(a)(ii)
-law: 2027-03
 calendar: 2026-01-13  # Tuesday
 offices: [IB, DE, CH]
 parties:

@@ -3,7 +3,6 @@ title: May one of two equal Indian marks for the same goods be sold alone?
 description: |
   In law: the registrar enters such marks as associated, and those are assigned only together.
   Source: Trade Marks Act 1999 of India ss. 16(1), 44
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [IN]
 parties:

@@ -3,7 +3,6 @@ title: May a co-owner of an Indian patent license it or sell its share alone?
 description: |
   In law: both need the other's consent.
   Source: Patents Act 1970 of India s. 50(3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [IN]
 parties:

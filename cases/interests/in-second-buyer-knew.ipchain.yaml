@@ -3,7 +3,6 @@ title: Who owns an Indian mark if the second buyer records first, but knew of th
 description: |
   In law: the first buyer. An unrecorded sale binds those who knew of it.
   Source: Trade Marks Act 1999 of India s. 45(4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [IN]
 parties:

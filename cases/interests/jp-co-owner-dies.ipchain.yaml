@@ -3,7 +3,6 @@ title: Must the other co-owner of a Japanese patent consent when a share is inhe
 description: |
   In law: no. Consent is required to assign or pledge a share, and a succession is neither.
   Source: Patent Act Arts. 73(1), 98(1)(i)
-law: 2027-03
 calendar: 2026-01-13
 offices: [JP]
 parties:

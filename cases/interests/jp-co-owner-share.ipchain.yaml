@@ -3,7 +3,6 @@ title: May a co-owner of a Japanese patent pledge or sell its share alone?
 description: |
   In law: both need the other's consent.
   Source: Patent Act of Japan Art. 73(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP]
 parties:

@@ -3,7 +3,6 @@ title: From when does the heir own a Japanese patent?
 description: |
   In law: from the death, which is `signed` here. A general succession needs no recordal.
   Source: Patent Act Art. 98(1)(i), (2)
-law: 2027-03
 calendar: 2026-01-13
 offices: [JP]
 parties:

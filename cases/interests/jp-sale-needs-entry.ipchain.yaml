@@ -3,7 +3,6 @@ title: Who owns a Japanese patent if the second buyer records first, and knew of
 description: |
   In law: the second buyer. Without an entry the first sale has no effect at all.
   Source: Patent Act of Japan Art. 98(1)(i)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP]
 parties:

@@ -3,7 +3,6 @@ title: Does a simple licence bind the buyer of a Japanese patent?
 description: |
   In law: it does, without any entry.
   Source: Patent Act of Japan Art. 99
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP]
 parties:

@@ -3,7 +3,6 @@ title: May the owner give up a Japanese patent with an exclusive licence?
 description: |
   In law: only with the licensee's consent.
   Source: Patent Act of Japan Art. 97(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP]
 parties:

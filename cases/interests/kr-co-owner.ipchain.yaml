@@ -3,7 +3,6 @@ title: May a co-owner of a Korean mark license it or sell its share alone?
 description: |
   In law: both need the other's consent.
   Source: Trademark Act of Korea Art. 93(2), (3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [KR]
 parties:

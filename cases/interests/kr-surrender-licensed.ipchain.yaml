@@ -3,7 +3,6 @@ title: May the owner give up a Korean mark that is licensed?
 description: |
   In law: only with the licensee's consent, even if the licence is a simple one.
   Source: Trademark Act of Korea Art. 102(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [KR]
 parties:

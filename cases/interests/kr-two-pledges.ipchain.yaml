@@ -3,7 +3,6 @@ title: Which of two pledges of a Korean mark ranks first if the later creditor k
 description: |
   In law: the one recorded first. A pledge has no effect before its entry.
   Source: Trademark Act of Korea Art. 96(1)(ii)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [KR]
 parties:

@@ -3,7 +3,6 @@ title: Does a licence bind third parties in Japan if the licensor bought the pat
 description: |
   In law: not while JPO has not recorded the assignment: until then the licensor has no title in Japan.
   Source: Patent Act Arts. 78(1), 98(1)(i)
-law: 2027-03
 offices: [US, JP, CN]
 calendar: 2026-01-13
 parties:

@@ -3,7 +3,6 @@ title: Does a recorded licence survive the sale of a German mark?
 description: |
   In law: a transfer leaves earlier licences untouched.
   Source: MarkenG s. 30(5)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: Who corrects a new owner that WIPO has recorded wrongly?
 description: |
   In law: WIPO does, and notifies the designated offices. They need no entry of their own.
   Source: Madrid Regulations Rule 28(1), (2)
-law: 2027-03
 calendar: 2026-01-13  # Tuesday
 offices: [IB, DE, JP]
 parties:

@@ -3,7 +3,6 @@ title: Does a change of name at WIPO reach the designations and the basic mark?
 description: |
   In law: the designations only. The request goes to WIPO, which notifies the designated offices.
   Source: Madrid Regulations Rule 25(1)(a)(iv), 27(1)(a)
-law: 2027-03
 calendar: 2026-01-13  # Tuesday
 offices: [IB, DE, JP, US]
 parties:

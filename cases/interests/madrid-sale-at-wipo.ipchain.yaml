@@ -3,7 +3,6 @@ title: Does one entry at WIPO change the owner in the designated countries?
 description: |
   In law: it does, unless an office declares that it has no effect there.
   Source: Madrid Protocol Art. 9; Regulations Rule 27(1), (4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [IB, JP, EM]
 parties:

@@ -3,7 +3,6 @@ title: Does a sale count in Japan once WIPO has recorded it?
 description: |
   In law: it does. The Japanese office needs no entry of its own.
   Source: Madrid Regulations Rule 27(1), (4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP, DE, IB]
 parties:

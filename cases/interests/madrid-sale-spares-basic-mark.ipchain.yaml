@@ -3,7 +3,6 @@ title: Where does a sale count that only WIPO has recorded?
 description: |
   In law: for every designation. The basic mark needs a recordal of its own.
   Source: Madrid Protocol Art. 9; Regulations Rule 27(1); EUTMR Art. 27(1)
-law: 2027-03
 calendar: 2026-01-13
 offices: [IB, EM, RU, AU, JP]
 parties:

@@ -3,7 +3,6 @@ title: Who owns a Norwegian mark if the second buyer records first, and did not 
 description: |
   In law: the second buyer. An unrecorded sale does not bind those who are unaware of it.
   Source: Varemerkeloven s. 56 b
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [NO]
 parties:

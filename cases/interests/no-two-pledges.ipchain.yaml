@@ -3,7 +3,6 @@ title: Which of two pledges of a Norwegian mark ranks first if the later credito
 description: |
   In law: the older one, although it was recorded second.
   Source: Varemerkeloven s. 56 b
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [NO]
 parties:

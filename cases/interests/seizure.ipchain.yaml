@@ -4,7 +4,6 @@ description: |
   In law: the restraint is entered in the register. That the register then refuses the sale is the model's choice; the
   ordinance does not say so.
   Source: Swiss MSchV Art. 30(b); MSchG Art. 19(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH]
 parties:

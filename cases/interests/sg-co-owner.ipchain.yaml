@@ -3,7 +3,6 @@ title: May a co-owner of a Singapore mark license it or charge its share alone?
 description: |
   In law: both need the other's consent.
   Source: Trade Marks Act 1998 of Singapore s. 37(4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [SG]
 parties:

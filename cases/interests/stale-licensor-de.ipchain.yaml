@@ -3,7 +3,6 @@ title: Does an unrecorded licence bind the buyer of a German mark?
 description: |
   In law: a transfer leaves earlier licences untouched, recorded or not.
   Source: MarkenG s. 30(5)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: Does an unrecorded licence bind the unaware buyer of an EU mark?
 description: |
   In law: a licence has effect against others only from its entry.
   Source: EUTMR Art. 27(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EM]
 parties:

@@ -3,7 +3,6 @@ title: Who owns a US patent when the first buyer records second, but within thre
 description: |
   In law: Borealis, who bought on 2 March and recorded on 1 May. Umbra is only first on the record.
   Source: 35 USC 261
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US]
 parties:

@@ -3,7 +3,6 @@ title: Who owns a US patent if the first buyer records on the last day of the th
 description: |
   In law: the first buyer, although the second is on the record.
   Source: 35 USC 261
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US]
 parties:

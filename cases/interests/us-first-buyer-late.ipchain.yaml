@@ -3,7 +3,6 @@ title: Who owns a US patent if the first buyer records a day after the three mon
 description: |
   In law: the second buyer, who paid and had no notice.
   Source: 35 USC 261
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US]
 parties:

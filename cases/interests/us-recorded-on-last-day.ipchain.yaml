@@ -3,7 +3,6 @@ title: Is a US sale recorded in time on the last day of the three months?
 description: |
   In law: it is, and holds from the day of the contract.
   Source: 35 USC 261
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US]
 parties:

@@ -3,7 +3,6 @@ title: Who owns a US patent if the first buyer records late, but the second had 
 description: |
   In law: the first buyer. The statute protects only a buyer without notice.
   Source: 35 USC 261
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US]
 parties:

@@ -3,7 +3,6 @@ title: From when can a Brazilian mark be renewed?
 description: |
   In law: from twelve months before the expiry. The ten years run from the registration in May 2026.
   Source: Lei 9.279/1996 of Brazil Art. 133
-law: 2027-01
 calendar: 2026-03-02  # Monday
 offices: [BR]
 parties:

@@ -3,7 +3,6 @@ title: May the Canadian office refuse a designation after 17 months?
 description: |
   In law: Canada has 18 months, so the refusal for an earlier mark stands.
   Source: Madrid Protocol Art. 5(2)(b); Trademarks Regulations of Canada s. 120
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CA, IB, DE]
 parties:

@@ -3,7 +3,6 @@ title: From when can a Canadian mark be renewed?
 description: |
   In law: from six months before the expiry. The ten years run from the registration in May 2026.
   Source: Trademarks Act of Canada s. 46(1); Trademarks Regulations s. 76
-law: 2027-01
 calendar: 2026-03-05  # Thursday
 offices: [CA]
 parties:

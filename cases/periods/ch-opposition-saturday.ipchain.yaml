@@ -3,7 +3,6 @@ title: Until when can a Swiss mark be opposed if the three months end on a Satur
 description: |
   In law: a Saturday counts as a holiday, so the period runs from 13 June to Monday, 15 June.
   Source: Swiss MSchG Art. 31(2); MSchV Art. 2; Bundesgesetz über den Fristenlauf an Samstagen Art. 1
-law: 2027-01
 calendar: 2026-03-13  # Friday
 offices: [CH]
 parties:

@@ -3,7 +3,6 @@ title: From when can a Swiss mark be renewed?
 description: |
   In law: from twelve months before the expiry. The term ends on 6 March 2036.
   Source: Swiss MSchG Art. 10(1), (3)
-law: 2027-01
 calendar: 2026-03-06  # Friday
 offices: [CH]
 parties:

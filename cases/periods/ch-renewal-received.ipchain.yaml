@@ -3,7 +3,6 @@ title: Is a Swiss mark renewed if the request arrives on the last day of grace a
 description: |
   In law: the request must be filed within six months after the expiry; the day of the entry does not matter.
   Source: Swiss MSchG Art. 10(3)
-law: 2027-01
 calendar: 2026-01-14  # Wednesday
 dated_by: {model: receipt, at_most: 14 days}
 offices: [CH]

@@ -4,7 +4,6 @@ description: |
   In law: on the day before the tenth anniversary of the registration, which here follows the three months for
   oppositions. NOVA is registered on 14 April 2026 and ORBIT a day later.
   Source: Trademark Law of China (2019) Art. 33, 39; Trademark Regulations of China Art. 12(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

@@ -3,7 +3,6 @@ title: Until when can a Chinese mark be opposed if the three months end on a hol
 description: |
   In law: the last day, 1 January, is a holiday, and a weekend follows. The period runs to Monday, 4 January.
   Source: Trademark Law of China (2019) Art. 33; Trademark Regulations of China Art. 12
-law: 2027-01
 calendar: 2026-10-01  # Thursday
 offices: {CN: {closed: [2027-01-01]}}
 parties:

@@ -3,7 +3,6 @@ title: Until when can a German mark be opposed if the three months end on Good F
 description: |
   In law: Good Friday, the weekend and Easter Monday follow each other, so the period runs to Tuesday, 18 April.
   Source: MarkenG s. 42(1); BGB s. 193
-law: 2027-01
 calendar: 2028-01-14  # Friday
 offices: {DE: {closed: [2028-04-14, 2028-04-17]}}
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: they begin on the day after the filing and end on its anniversary. A term of protection is no period for an
   act, so it does not move. On the Sunday only the patent filed a day later is in force.
   Source: PatG s. 16; BGB ss. 188(2), 193
-law: 2027-01
 calendar: 2026-01-06  # Tuesday
 offices: [DE]
 parties:

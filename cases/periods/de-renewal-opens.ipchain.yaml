@@ -4,7 +4,6 @@ description: |
   In law: from twelve months before the expiry. The fee is due six months before the expiry, and may be paid six
   months before that. The term ends on 6 March 2036.
   Source: MarkenG s. 47(1), (3); PatKostG ss. 3(3), 5(2)
-law: 2027-01
 calendar: 2026-03-06  # Friday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: When does a German utility model end?
 description: |
   In law: ten years after the end of the month of its filing.
   Source: GebrMG s. 23(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

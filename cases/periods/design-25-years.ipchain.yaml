@@ -3,7 +3,6 @@ title: Can a German design be renewed a fifth time?
 description: |
   In law: protection lasts at most 25 years from the filing.
   Source: DesignG ss. 27(2), 28(1)
-law: 2027-01
 calendar: 2026-01-15  # Thursday
 offices: [DE]
 parties:

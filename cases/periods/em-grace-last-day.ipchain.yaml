@@ -3,7 +3,6 @@ title: Until when can an EU mark be renewed after it has expired?
 description: |
   In law: the term ends on 7 April 2036, and six months of grace on Tuesday, 7 October 2036.
   Source: EUTMR Art. 53(3)
-law: 2027-01
 calendar: 2026-04-07  # Tuesday
 offices: [EM]
 parties:

@@ -3,7 +3,6 @@ title: From when can an EU mark be renewed?
 description: |
   In law: from six months before the expiry. The term ends on 4 March 2036.
   Source: EUTMR Art. 53(3)
-law: 2027-01
 calendar: 2026-03-04  # Wednesday
 offices: [EM]
 parties:

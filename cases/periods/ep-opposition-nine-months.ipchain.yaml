@@ -3,7 +3,6 @@ title: Until when can a European patent be opposed?
 description: |
   In law: for nine months from the grant, not from the filing. They end with 15 December 2027.
   Source: EPC Art. 99(1); EPC Rule 131(4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EP]
 parties:

@@ -3,7 +3,6 @@ title: What does a European application lose that is filed a day after the twelv
 description: |
   In law: only its priority. On the last day the claim is good.
   Source: EPC Art. 87(1), 90(5)
-law: 2027-01
 calendar: 2026-02-10  # Tuesday
 offices: [EP, GB]
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: the term ends on 6 March 2036, and six months of grace on Saturday, 6 September 2036. They run on to the
   Monday.
   Source: Code de la propriété intellectuelle Art. R712-24, R718-2
-law: 2027-01
 calendar: 2026-03-06  # Friday
 offices: [FR]
 parties:

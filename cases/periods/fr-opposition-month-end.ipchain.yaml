@@ -3,7 +3,6 @@ title: Until when can a French mark be opposed that was published on 31 December
 description: |
   In law: February has no 31st, so the two months end on the 28th. That is a Sunday, so they run to Monday, 1 March.
   Source: Code de la propriété intellectuelle Art. L712-4, R718-2
-law: 2027-01
 calendar: 2026-12-31  # Thursday
 offices: [FR]
 parties:

@@ -3,7 +3,6 @@ title: From when can a French mark be renewed?
 description: |
   In law: from twelve months before the expiry. The term ends on 6 March 2036.
   Source: Code de la propriété intellectuelle Art. L712-1, R712-24
-law: 2027-01
 calendar: 2026-03-06  # Friday
 offices: [FR]
 parties:

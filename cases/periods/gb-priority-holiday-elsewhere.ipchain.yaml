@@ -4,7 +4,6 @@ description: |
   In law: only closing days count in the country where protection is claimed. The period ends on 14 July, which is a
   holiday in France alone.
   Source: Paris Convention Art. 4C(3)
-law: 2027-01
 calendar: 2026-01-14  # Wednesday
 offices: {GB: {}, FR: {closed: [2026-07-14]}}
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: the term ends on 1 September 2036, and six months of grace on Sunday, 1 March 2037. They run on to the
   Monday.
   Source: Trade Marks Act 1999 of India s. 25(3); General Clauses Act 1897 s. 10
-law: 2027-01
 calendar: 2026-09-01  # Tuesday
 offices: [IN]
 parties:

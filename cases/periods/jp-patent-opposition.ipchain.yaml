@@ -3,7 +3,6 @@ title: Until when can a Japanese patent be opposed?
 description: |
   In law: for six months from the gazette, whose day is not counted. They end with 10 September.
   Source: Patent Act of Japan Art. 3(1), 113
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP]
 parties:

@@ -3,7 +3,6 @@ title: Until when does priority last if a holiday follows the Sunday on which it
 description: |
   In law: 19 July is a Sunday and the office is closed on 20 July, so Tuesday is in time and Wednesday is not.
   Source: Paris Convention Art. 4C(3)
-law: 2027-01
 calendar: 2026-01-19  # Monday
 offices: {JP: {closed: [2026-07-20]}, DE: {}}
 parties:

@@ -3,7 +3,6 @@ title: From when can a Japanese mark be renewed?
 description: |
   In law: from six months before the expiry. The term ends on 4 March 2036.
   Source: Trademark Act of Japan Art. 19(1), 20(2)
-law: 2027-01
 calendar: 2026-03-04  # Wednesday
 offices: [JP]
 parties:

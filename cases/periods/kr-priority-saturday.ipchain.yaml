@@ -3,7 +3,6 @@ title: Does the priority for a mark last until Monday at the Korean office, if i
 description: |
   In law: yes. Six months end on Saturday, 11 July 2026, when the office is closed.
   Source: Paris Convention Art. 4C(3); Trademark Act of Korea Art. 16 no. 4
-law: 2027-01
 calendar: 2026-01-11  # Sunday
 offices: [KR, CH]
 parties:

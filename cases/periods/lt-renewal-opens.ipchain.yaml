@@ -3,7 +3,6 @@ title: From when can a Lithuanian mark be renewed?
 description: |
   In law: from six months before the expiry. The term ends on 4 March 2036.
   Source: Prekių ženklų įstatymas Art. 62, 63(4)
-law: 2027-01
 calendar: 2026-03-04  # Wednesday
 offices: [LT]
 parties:

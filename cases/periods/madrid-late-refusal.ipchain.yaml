@@ -4,7 +4,6 @@ description: |
   In law: an office that has sent no notice in 18 months cannot refuse. After 20 months the mark is protected,
   although there is an earlier one.
   Source: Madrid Protocol Art. 4(1)(a), 5(2)(b); 15 USC 1141h(c)(4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US, IB, DE]
 parties:

@@ -3,7 +3,6 @@ title: Is a Norwegian opposition in time that arrives on the last day and is ent
 description: |
   In law: it must have reached the office within three months. One that arrived a day later is late.
   Source: Varemerkeloven s. 26
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 dated_by: {model: receipt, at_most: 14 days}
 offices: [NO]

@@ -3,7 +3,6 @@ title: From when can a Norwegian mark be renewed?
 description: |
   In law: from six months before the expiry. The term ends on 4 March 2036.
   Source: Varemerkeloven ss. 32, 33
-law: 2027-01
 calendar: 2026-03-04  # Wednesday
 offices: [NO]
 parties:

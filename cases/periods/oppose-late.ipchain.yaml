@@ -3,7 +3,6 @@ title: May a German mark be opposed on the day after the three months?
 description: |
   In law: the period ended with Monday, 13 April.
   Source: MarkenG s. 42(1); BGB ss. 187(1), 188(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [DE]
 parties:

@@ -3,7 +3,6 @@ title: When does a priority period end that began on 29 February?
 description: |
   In law: with 28 February. The filing of 1 March is late, and stands with its own date.
   Source: Paris Convention Art. 4C(1), (2); Swiss PatV Art. 10; Patent Act of Japan Art. 3(1)
-law: 2027-01
 calendar: 2028-02-29  # Tuesday
 offices: [CH, DE, JP]
 parties:

@@ -3,7 +3,6 @@ title: Does the day of receipt count, or the day of the block?
 description: |
   In law: the application reached the office on 8 July, a day before the period ended.
   Source: Trademark Regulations of China Art. 9; Paris Convention Art. 4C(1)
-law: 2027-01
 calendar: 2026-01-09  # Friday
 offices: [CN, AU, DE]
 parties:

@@ -3,7 +3,6 @@ title: Can priority be claimed on the last day of the six months?
 description: |
   In law: the day of the first filing is not counted, so 13 July is in time.
   Source: Paris Convention Art. 4C(1), (2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EM, AU]
 parties:

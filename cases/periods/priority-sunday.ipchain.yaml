@@ -3,7 +3,6 @@ title: Does priority last until Monday when its last day is a Sunday?
 description: |
   In law: 12 July 2026 is a Sunday, so the period runs to the next working day.
   Source: Paris Convention Art. 4C(3)
-law: 2027-01
 calendar: 2026-01-12  # Monday
 offices: [JP, AU]
 parties:

@@ -3,7 +3,6 @@ title: Can an EU mark be renewed after the six months of grace?
 description: |
   In law: the mark expired on 14 January 2036, and the further period ended on 14 July.
   Source: EUTMR Art. 53(3)
-law: 2027-01
 calendar: 2026-01-14  # Wednesday
 offices: [EM]
 parties:

@@ -3,7 +3,6 @@ title: Can an EU mark be renewed three months after it expired?
 description: |
   In law: it can, for an additional fee.
   Source: EUTMR Art. 53(3)
-law: 2027-01
 calendar: 2026-01-14  # Wednesday
 offices: [EM]
 parties:

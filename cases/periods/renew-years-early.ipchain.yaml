@@ -3,7 +3,6 @@ title: May an EU mark be renewed nine years early?
 description: |
   In law: the request is made in the six months before the expiry.
   Source: EUTMR Art. 53(3)
-law: 2027-01
 calendar: 2026-01-14  # Wednesday
 offices: [EM]
 parties:

@@ -3,7 +3,6 @@ title: May the Russian office refuse a designation after 13 months?
 description: |
   In law: Russia has not declared 18 months, so it has one year. After that the mark is protected.
   Source: Madrid Protocol Art. 4(1)(a), 5(2)(a); WIPO, Madrid declarations of 20 September 2011
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [RU, IB, DE]
 parties:

@@ -3,7 +3,6 @@ title: Can a Russian mark be renewed twice in its last year?
 description: |
   In law: a renewal is requested in the last year of the term. After the first one, that year is ten years away.
   Source: Civil Code of Russia Art. 1491(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [RU]
 parties:

@@ -3,7 +3,6 @@ title: Is a Singapore patent in force on the twentieth anniversary of its filing
 description: |
   In law: the twenty years begin with the day of the filing, so they end on the day before its anniversary.
   Source: Patents Act 1994 of Singapore s. 36(1)
-law: 2027-01
 calendar: 2026-03-05  # Thursday
 offices: [SG]
 parties:

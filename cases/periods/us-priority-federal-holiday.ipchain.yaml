@@ -3,7 +3,6 @@ title: Until when does priority last in the US if it ends on the Saturday before
 description: |
   In law: the twelve months end on Saturday, 16 January. The next business day is Tuesday.
   Source: Paris Convention Art. 4C(3); 35 USC 21(b)
-law: 2027-01
 calendar: 2026-01-16  # Friday
 offices: {US: {closed: [2027-01-18]}, DE: {}}
 parties:

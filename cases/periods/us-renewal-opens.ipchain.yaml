@@ -3,7 +3,6 @@ title: From when can a US mark be renewed?
 description: |
   In law: from twelve months before the expiry. The ten years run from the registration in April 2026.
   Source: 15 USC 1059(a)
-law: 2027-01
 calendar: 2026-03-03  # Tuesday
 offices: [US]
 parties:

@@ -3,7 +3,6 @@ title: Do the 30 months run from the international filing or from its priority d
 description: |
   In law: from the priority date. They end on 11 September 2028, after a Sunday. Reinstatement is not modelled.
   Source: Patent Rules of Canada ss. 5, 154(1)
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [CA, GB, DE]
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: the basic application is finally refused after a year, so protection in the UK ends and no licence can be
   entered.
   Source: Madrid Protocol Art. 6(3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [GB, EM]
 parties:

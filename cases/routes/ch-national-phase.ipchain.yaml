@@ -3,7 +3,6 @@ title: Until when can the national phase be entered in Switzerland?
 description: |
   In law: for 30 months from the priority date. They end on Saturday, 2 September 2028, and run on to the Monday.
   Source: Swiss PatV Art. 124(1); PCT Rule 80.5
-law: 2027-01
 calendar: 2026-03-02  # Monday
 offices: [CH, GB]
 parties:

@@ -3,7 +3,6 @@ title: Does priority survive the refusal of the first filing?
 description: |
   In law: it does, whatever becomes of the first application.
   Source: Paris Convention Art. 4A(3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH, GB]
 parties:

@@ -3,7 +3,6 @@ title: Can the buyer of a first filing claim its priority, and can a stranger?
 description: |
   In law: the applicant or a successor in title can; nobody else.
   Source: Paris Convention Art. 4A(1); Swiss MSchG Art. 7(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH, DE]
 parties:

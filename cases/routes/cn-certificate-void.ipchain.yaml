@@ -3,7 +3,6 @@ title: Does the certificate of a Chinese mark hold after the mark was given up?
 description: |
   In law: it becomes void with the registration.
   Source: Trademark Regulations of China Art. 73, 74
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN]
 parties:

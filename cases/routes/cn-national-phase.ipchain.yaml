@@ -3,7 +3,6 @@ title: Until when can the national phase be entered in China?
 description: |
   In law: for 32 months from the priority date, the last two for a surcharge. They end on Thursday, 2 November 2028.
   Source: Patent Regulations of China (2023) Art. 120
-law: 2027-01
 calendar: 2026-03-02  # Monday
 offices: [CN, GB]
 parties:

@@ -3,7 +3,6 @@ title: Can a second filing in the same country start the priority period anew?
 description: |
   In law: it can, if the first was withdrawn unpublished before it and has served no claim.
   Source: Paris Convention Art. 4C(4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP, DE]
 parties:

@@ -3,7 +3,6 @@ title: Is a sold designation in force after the basic mark was declared invalid 
 description: |
   In law: no. A designation falls with its basic mark, also after it was assigned separately.
   Source: Madrid Protocol Art. 6(3)
-law: 2027-03
 calendar: 2026-01-13  # Tuesday
 consensus: hub
 offices: [JP, IB, DE, GB]

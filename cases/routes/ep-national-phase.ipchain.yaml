@@ -3,7 +3,6 @@ title: Until when can the European phase be entered?
 description: |
   In law: for 31 months from the priority date. They end on Sunday, 4 March 2029, and run on to the Monday.
   Source: EPC Rules 134(1), 159(1)
-law: 2027-01
 calendar: 2026-08-04  # Tuesday
 offices: [EP, GB]
 parties:

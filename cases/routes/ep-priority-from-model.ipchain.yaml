@@ -3,7 +3,6 @@ title: Can a European patent claim the priority of a utility model, or of a desi
 description: |
   In law: a patent, a utility model or a utility certificate gives priority; a design does not.
   Source: EPC Art. 87(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EP, DE]
 parties:

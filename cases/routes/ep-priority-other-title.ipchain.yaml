@@ -3,7 +3,6 @@ title: Does a patent lose its priority if it has another title than the first fi
 description: |
   In law: it does not. The invention must be the same, and the whole first filing shows what that is.
   Source: EPC Art. 87(1), 88(4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [EP, DE]
 parties:

@@ -3,7 +3,6 @@ title: Can an international application enter a French national phase?
 description: |
   In law: a designation of France counts as a request for a European patent.
   Source: Code de la propriété intellectuelle Art. L614-24
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [FR, EP, GB]
 parties:

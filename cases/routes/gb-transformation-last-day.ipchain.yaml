@@ -3,7 +3,6 @@ title: Until when can a cancelled designation be transformed?
 description: |
   In law: for three months from the cancellation. They end with 9 September.
   Source: Madrid Protocol Art. 9quinquies(i)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [GB, DE]
 parties:

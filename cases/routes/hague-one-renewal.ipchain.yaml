@@ -4,7 +4,6 @@ description: |
   In law: the international registration lasts five years and is renewed for five more. Without the renewal the
   designation ends.
   Source: Geneva Act of the Hague Agreement Art. 17(1) to (3)
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [IB, CH]
 parties:

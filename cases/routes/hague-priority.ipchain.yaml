@@ -3,7 +3,6 @@ title: From when does a design rank that is taken abroad within six months?
 description: |
   In law: from its first filing.
   Source: Paris Convention Art. 4A(1), 4C(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH, DE]
 parties:

@@ -3,7 +3,6 @@ title: Until when can the national phase be entered in Japan?
 description: |
   In law: for 30 months from the priority date. They end on Tuesday, 5 September 2028.
   Source: Patent Act of Japan Art. 184-4(1); PCT Art. 24(1)(iii)
-law: 2027-01
 calendar: 2026-03-05  # Thursday
 offices: [JP, GB]
 parties:

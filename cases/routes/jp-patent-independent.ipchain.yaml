@@ -3,7 +3,6 @@ title: Does a patent fall with the patent in the country of the first filing?
 description: |
   In law: patents for one invention are independent of each other.
   Source: Paris Convention Art. 4bis
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [JP, GB]
 parties:

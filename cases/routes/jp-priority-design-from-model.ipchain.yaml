@@ -3,7 +3,6 @@ title: How long can a design claim the priority of a utility model?
 description: |
   In law: for the six months of a design, not for twelve.
   Source: Paris Convention Art. 4C(1), 4E(1)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP, DE]
 parties:

@@ -3,7 +3,6 @@ title: Do the twenty years of a patent run from the entry into the national phas
 description: |
   In law: they run from the international filing, which counts as the filing in each designated state.
   Source: PCT Art. 11(3); Patent Act of Japan Art. 67(1)
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [JP, GB]
 parties:

@@ -3,7 +3,6 @@ title: Can a transformation add goods?
 description: |
   In law: it covers only goods of the international registration.
   Source: Madrid Protocol Art. 9quinquies(ii)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP, DE]
 parties:

@@ -3,7 +3,6 @@ title: Can a patent enter Korea's national phase when Japan's is closed?
 description: |
   In law: after 30 and a half months it can: Korea gives 31 months, Japan 30.
   Source: WIPO, Time Limits for Entering National/Regional Phase
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [KR, JP, GB]
 parties:

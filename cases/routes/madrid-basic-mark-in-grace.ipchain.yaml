@@ -3,7 +3,6 @@ title: Do designations fall if the basic mark's term ends within the five years,
 description: |
   In law: they do. A mark that is not renewed ends with its term, here in January 2036; the five years end in March.
   Source: Madrid Protocol Art. 6(3); MarkenG s. 47(8)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH, DE, IB]
 parties:

@@ -3,7 +3,6 @@ title: Does a designation fall if the basic mark is not renewed within the five 
 description: |
   In law: a basic mark that lapses takes the designations with it.
   Source: Madrid Protocol Art. 6(3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH, IB, DE]
 parties:

@@ -3,7 +3,6 @@ title: What does a designation lose if the basic mark loses one class?
 description: |
   In law: that class, and no other.
   Source: Madrid Protocol Art. 6(3), (4); 15 USC 1141j(a)
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [US, DE]
 parties:

@@ -3,7 +3,6 @@ title: Do designations fall if the basic mark is renewed only in its grace perio
 description: |
   In law: they do not. The renewal counts from the day after the term.
   Source: Madrid Protocol Art. 6(3); MarkenG s. 47(6), (7)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH, DE, IB]
 parties:

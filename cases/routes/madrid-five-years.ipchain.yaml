@@ -4,7 +4,6 @@ description: |
   In law: for five years from the international registration, not from the basic filing. A surrender on their last day
   ends the designation; one a day later does not.
   Source: Madrid Protocol Art. 6(2), (3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH, DE]
 parties:

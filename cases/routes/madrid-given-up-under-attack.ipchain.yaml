@@ -3,7 +3,6 @@ title: Does a designation fall if the basic mark is given up in the sixth year, 
 description: |
   In law: only if the proceedings began within the five years.
   Source: Madrid Protocol Art. 6(3), last sentence
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [NO, DE]
 parties:

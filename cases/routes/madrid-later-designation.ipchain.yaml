@@ -3,7 +3,6 @@ title: Does a later designation get ten years of its own?
 description: |
   In law: it has effect from its own day, and ends with the international registration.
   Source: Madrid Protocol Art. 3ter(2); Madrid Regulations Rule 31(2)
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [CH, IB]
 parties:

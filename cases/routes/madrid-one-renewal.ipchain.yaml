@@ -3,7 +3,6 @@ title: Does one renewal at WIPO keep the designations?
 description: |
   In law: the renewal covers every designation, so the UK one lives in 2037.
   Source: Madrid Protocol Art. 7(1); Madrid Regulations Rule 31(2), (3)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [IB, GB]
 parties:

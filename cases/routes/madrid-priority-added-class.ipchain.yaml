@@ -3,7 +3,6 @@ title: Does the priority of a designation cover a class that the first filing la
 description: |
   In law: it does not. Class 25 ranks from the basic application, and so after the mark of Borealis.
   Source: Madrid Regulations Rule 9(4)(a)(iv); Paris Convention Art. 4C(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN, DE, CH]
 parties:

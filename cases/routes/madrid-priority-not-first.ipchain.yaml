@@ -3,7 +3,6 @@ title: Does a second filing give a designation a new priority period?
 description: |
   In law: it does not. The six months ran from the Swiss filing.
   Source: Paris Convention Art. 4C(2); Madrid Protocol Art. 4(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [GB, DE, CH]
 parties:

@@ -3,7 +3,6 @@ title: Does a Madrid designation rank before a mark that was filed after its bas
 description: |
   In law: it does within six months of the basic application, and not a day later.
   Source: Madrid Protocol Art. 4(2); Regulations Rules 9(4)(a)(iv), 14(2)(i)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN, DE]
 parties:

@@ -3,7 +3,6 @@ title: Does a renewal at WIPO in the grace period keep a Japanese designation?
 description: |
   In law: it does, for ten years from the day on which it was due.
   Source: Madrid Protocol Art. 7(1), (4); Madrid Regulations Rule 31(1), (2)
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [IB, JP]
 parties:

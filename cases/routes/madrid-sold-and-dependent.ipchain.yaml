@@ -3,7 +3,6 @@ title: Does a sale end the dependence on the basic mark?
 description: |
   In law: the designations fall whether or not the registration was transferred.
   Source: Madrid Protocol Art. 6(3)
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [JP, DE]
 parties:

@@ -3,7 +3,6 @@ title: Does a transformed designation keep the priority of the international reg
 description: |
   In law: it does.
   Source: Madrid Protocol Art. 9quinquies
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [GB, DE]
 parties:

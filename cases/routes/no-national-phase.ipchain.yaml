@@ -3,7 +3,6 @@ title: Until when can the national phase be entered in Norway?
 description: |
   In law: for 31 months from the priority date. They end on Wednesday, 4 October 2028.
   Source: Patentloven s. 31
-law: 2027-01
 calendar: 2026-03-04  # Wednesday
 offices: [NO, GB]
 parties:

@@ -4,7 +4,6 @@ description: |
   In law: priority lasts 12 months, and the international application loses its effect if the national phase is not
   entered in time.
   Source: Paris Convention Art. 4C(1); PCT Art. 24(1)(iii)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US, DE]
 parties:

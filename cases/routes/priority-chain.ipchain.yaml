@@ -3,7 +3,6 @@ title: Can a second filing start a new priority period?
 description: |
   In law: the period runs from the first filing and ended on 13 July. The third filing stands without priority.
   Source: Paris Convention Art. 4C(2), (4)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [JP, AU, EM]
 parties:

@@ -3,7 +3,6 @@ title: Does priority hold against a filing in between?
 description: |
   In law: a filing by another during the period cannot defeat the later filing.
   Source: Paris Convention Art. 4B
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN, AU]
 parties:

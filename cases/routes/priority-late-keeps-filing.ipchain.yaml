@@ -3,7 +3,6 @@ title: Does a late priority claim cost the application?
 description: |
   In law: only the claim is lost. The application stands with its own date.
   Source: Swiss MSchG Art. 7(1), 9(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CH, AU]
 parties:

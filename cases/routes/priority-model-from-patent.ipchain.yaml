@@ -3,7 +3,6 @@ title: Can a utility model claim the priority of a patent after ten months?
 description: |
   In law: it can, for twelve months.
   Source: Paris Convention Art. 4C(1), 4E(2)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN, DE]
 parties:

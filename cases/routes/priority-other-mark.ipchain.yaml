@@ -3,7 +3,6 @@ title: Can one mark borrow the priority of another?
 description: |
   In law: priority needs the same mark and the same goods. Borealis filed OMEGA first, so Lumen's OMEGA is refused.
   Source: Trademark Law of China (2019) Art. 25, 31
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [CN, AU]
 parties:

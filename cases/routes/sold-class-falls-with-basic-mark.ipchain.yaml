@@ -4,7 +4,6 @@ description: |
   In law: no. It is cancelled with its last class, and the buyer can transform it.
   The seller keeps the other classes.
   Source: Madrid Protocol Art. 6(3), (4), 9quinquies
-law: 2027-03
 calendar: 2026-01-13  # Tuesday
 consensus: hub
 offices: [JP, IB, DE, GB]

@@ -4,7 +4,6 @@ description: |
   In law: it ends with the registration. Only a cancellation at the request of the office of origin allows a
   transformation.
   Source: 15 USC 1141j(b), (c)
-law: 2027-01
 calendar: 2026-03-10  # Tuesday
 offices: [US, IB]
 parties:

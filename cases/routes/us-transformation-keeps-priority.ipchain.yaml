@@ -3,7 +3,6 @@ title: Does a transformed designation rank before a mark that was filed while it
 description: |
   In law: it counts as filed on the international date, so the mark of Borealis is the later one.
   Source: 15 USC 1141j(c)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US, DE]
 parties:

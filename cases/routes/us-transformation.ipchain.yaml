@@ -4,7 +4,6 @@ description: |
   In law: if it is filed within three months of the cancellation, it is treated as filed on the day of the
   international registration.
   Source: 15 USC 1141j(c)
-law: 2027-01
 calendar: 2026-01-13  # Tuesday
 offices: [US, DE]
 parties:

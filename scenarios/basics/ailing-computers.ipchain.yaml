@@ -6,8 +6,7 @@ description: >
   reject blocks dated in the future, and replace the leader. Later the disk of an
   office fills up. It halts rather than acknowledge anything that it has not
   persisted, and restarts when there is space. Everything here is simulated and has
-  no legal effect. Since the 2026-12 edition of the law, an assignment in Japan takes
-  effect only on recordal at JPO; under 2026-11, recordal only bound third parties.
+  no legal effect. An assignment in Japan takes effect only on recordal at JPO.
 tags: [basics, disk, clock]
 seed: 1
 duration: 4 min 30 s

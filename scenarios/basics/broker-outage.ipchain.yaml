@@ -6,8 +6,7 @@ description: >
   is down for a minute. No office can reach another, so nothing may be committed:
   requests wait where they were submitted. When the broker is back, the offices must
   reconnect by themselves and commit the pending requests. Everything here is simulated
-  and has no legal effect. Since the 2026-12 edition of the law, an assignment in Japan
-  takes effect only on recordal at JPO; under 2026-11, recordal only bound third parties.
+  and has no legal effect. An assignment in Japan takes effect only on recordal at JPO.
 tags: [basics, broker, outage]
 seed: 1
 duration: 5 min

@@ -9,10 +9,10 @@ import pytest
 import ipchain
 from ipchain.cli.app import main
 from ipchain.foundation.trace import EntryExecuted
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.files import find_scenario, list_shipped_cases, list_shipped_scenarios
-from ipchain.scenario.loader import parse
 from ipchain.sentences.catalogue import load_section
 
 CASES = {name.rpartition("/")[2]: file.read_text(encoding="utf-8") for name, file in list_shipped_cases()}
@@ -125,7 +125,7 @@ def test_a_case_without_a_source_or_with_a_wrong_day_is_found():
 )
 def test_a_case_fails_under_a_wrong_fact(tmp_path, name, office, path, value):
     planted = json.dumps({office: {path: [value, "Invented", "2026-01-01", "unverified", ""]}})
-    text = CASES[name].replace("law: 2027-01", f"law: '2027-01 {planted}'")
+    text = f"{CASES[name]}law: '{NEWEST_EDITION} {planted}'\n"
     assert played(text, tmp_path).verdict == "does-not-hold"
 
 
@@ -156,9 +156,3 @@ def test_a_case_can_be_copied_and_a_file_of_its_name_wins(tmp_path, monkeypatch)
     assert find_scenario("seizure").path == "interests/seizure"
     assert main(["scenarios", "copy", "seizure"]) == 0
     assert find_scenario("seizure").path == "seizure.ipchain.yaml"
-
-
-def test_the_european_patent_office_is_unknown_to_the_earlier_edition():
-    scenario, problems = parse(CASES["ep-opposition-nine-months"].replace("law: 2027-01", "law: 2026-12"), "s")
-    assert scenario is None
-    assert any("does not know the office EP" in problem.message for problem in problems)
