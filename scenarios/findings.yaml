@@ -509,7 +509,7 @@ findings:
           protocol: [hub, raft, authority]
           steps.first-order.at: [28 s, 30 s, 30 s 500 ms]
         values:
-          one: {is: 0, step: sale-at-once sale-later, count: final}
+          one: {is: 0, step: sale-at-once sale-later, count: committed}
           sales: {is: 2, step: sale-at-once sale-later, count: refused}
           runs: {is: 5, story: seed, runs: all}
       - run: second-ledger
@@ -523,7 +523,7 @@ findings:
           variants.ledgers.two.east.consensus.first_leader: [RU, QP, QN]
           steps.first-order.at: [28 s, 30 s, 30 s 500 ms]
         values:
-          everything: {is: 1, step: sale-at-once sale-later, count: final}
+          everything: {is: 1, step: sale-at-once sale-later, count: committed}
           news: {is: 1.1 s, ask: {metric: {name: news_time, stat: max}}, between: [0.1 s, 5.0 s]}
       - run: second-ledger
         where: {links: titles-only}
@@ -535,7 +535,7 @@ findings:
           variants.ledgers.two.east.consensus.first_leader: [RU, QP, QN]
           steps.first-order.at: [28 s, 30 s, 30 s 500 ms]
         values:
-          titles: {is: 2, step: sale-at-once sale-later, count: final}
+          titles: {is: 2, step: sale-at-once sale-later, count: committed}
 
   - id: timers
     stream: technical-standards
@@ -663,7 +663,7 @@ findings:
         vary: {faults.cable-cut.at: [100 s, 2 min, 145 s]}
         values:
           first_sale_then: {is: refused, step: first-sale}
-          second_sale_then: {is: final, step: second-sale}
+          second_sale_then: {is: committed, step: second-sale}
       - run: double-sale
         vary: {offices: ["[US, DE, GB, JP]"], leader: all, protocol: all}
         values:
@@ -1159,7 +1159,7 @@ findings:
         where: {steps: day-7, trial: one-entry}
         vary: {leader: all, protocol: all}
         values:
-          japan_after_cnipa: {is: final, step: resale}
+          japan_after_cnipa: {is: committed, step: resale}
       - run: global-assignment
         set:
           - variants.trial.today.recordal=one-office
@@ -1169,7 +1169,7 @@ findings:
         where: {steps: day-7, trial: today}
         vary: {leader: all, protocol: all}
         values:
-          unchecked: {is: final, step: resale}
+          unchecked: {is: committed, step: resale}
       - run: global-assignment
         set:
           - variants.trial.today.recordal=one-office

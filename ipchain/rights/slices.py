@@ -122,7 +122,7 @@ def _join_rulings(rulings: Sequence[Entered], written: dict[RightId, Right]) -> 
         right=written.pop(first.right.id),
         divided_right=first.divided_right and written.pop(first.divided_right.id),
         released_rights=tuple(written.values()),
-        outcome="pending" if is_pending else "final",
+        outcome="pending" if is_pending else "committed",
         judged_as=_join_requests(rulings),
         slices=tuple(action for ruling in rulings for action in ruling.slices),
     )

@@ -270,7 +270,7 @@ class InOneProcess:
             for entry in event.batch.entries:
                 self._waiting.pop(entry.body[:10])()
         elif type(event) is EntryExecuted:
-            assert event.outcome == "final", event
+            assert event.outcome == "committed", event
             self._waiting.pop(event.reference)()
 
     def drive(self, window, seconds):
@@ -380,7 +380,7 @@ class OverBroker:
             if type(word) is Happened:
                 event = unpacked(word.event)
                 if type(event) is EntryExecuted:
-                    assert event.outcome == "final", event
+                    assert event.outcome == "committed", event
                     waiting.pop(event.reference)()
 
         first = next(iter(self._children))

@@ -36,7 +36,7 @@ def played(law, filed_on, expiry):
 
     def enter(number, day, action):
         body = encode(Transaction("EM", number, day.toordinal(), str(number), *encode_action(action)))
-        return registers.execute(number, 0, SignedTransaction(body, bytes(64))).outcome == "final"
+        return registers.execute(number, 0, SignedTransaction(body, bytes(64))).outcome == "committed"
 
     enter(1, filed_on, Register("mark", "trade-mark", "owner", "", (), (), "", (), ""))
     renewals = 0

@@ -148,7 +148,7 @@ def faults_of(result):
     own = (one for one in result.verdicts if one.id in {"revoked-everywhere", "one-identifier"})
     found += [f"{one.id}: {one.observed}" for one in own if one.finding is Finding.NOT_TESTED]
     decided = {event.step: event.outcome for _, event in result.trace if type(event) is StepDecided}
-    wanted = {"west-3": "refused", "east-3": "refused", "west-4": "final", "east-4": "final"}
+    wanted = {"west-3": "refused", "east-3": "refused", "west-4": "committed", "east-4": "committed"}
     return found + [f"{step}: {decided.get(step)}" for step, outcome in wanted.items() if decided.get(step) != outcome]
 
 

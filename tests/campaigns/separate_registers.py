@@ -187,7 +187,7 @@ def observe(scenario, requests, earlier_day):
     for step in facts.steps.values():
         if (step.repeats or step.id) in ids:
             answers[step.office, "entries", step.repeats or step.id] = (
-                facts.requests.get_step_outcome(step.id) == "final"
+                facts.requests.get_step_outcome(step.id) == "committed"
             )
 
     for subject, day in (("law at the end", LAST_DAY), ("law earlier", earlier_day)):

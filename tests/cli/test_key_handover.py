@@ -9,8 +9,8 @@ MINE = "key/EM/0123456789abcdef"
 
 def executed(reason="", reference=MINE):
     return EntryExecuted(
-        "AU", 7, 0, "0a", b"", b"", "AU", reference, "rotate-key", "", "key", "refused" if reason else "final", reason,
-        "", "", (), (),
+        "AU", 7, 0, "0a", b"", b"", "AU", reference, "rotate-key", "", "key", "refused" if reason else "committed",
+        reason, "", "", (), (),
     )  # fmt: skip
 
 

@@ -68,7 +68,7 @@ def test_the_sale_is_accepted_and_every_report_has_the_note(tmp_path):
     output = ipchain("run", write_sale(tmp_path).name, cwd=tmp_path)
     folder = tmp_path / "runs/sale-1"
     assert output.code == 0, output
-    assert json.loads((folder / "summary.json").read_bytes())["steps"][-1]["outcome"] == "final"
+    assert json.loads((folder / "summary.json").read_bytes())["steps"][-1]["outcome"] == "committed"
     for report in (output.out, (folder / "summary.md").read_text(), (folder / "report.html").read_text()):
         assert NOTE.search(" ".join(report.split()))
     assert "same trace hash" in ipchain("run", "runs/sale-1", cwd=tmp_path).out

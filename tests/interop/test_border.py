@@ -56,7 +56,7 @@ NEWCOMER = CODES[8]
 
 def sent(**link):
     west, east = pair(**link)
-    assert west.do(W1, extension()) == "final"
+    assert west.do(W1, extension()) == "committed"
     return west, east, proof_of(west, east)
 
 
@@ -69,7 +69,7 @@ def another_story(ledger, proof, item, offices):
 def test_a_crossing_is_three_entries_about_one_packet():
     west, east = pair()
 
-    assert cross(west, east, W1, extension()) == "final"
+    assert cross(west, east, W1, extension()) == "committed"
 
     left, taken, settled = west.last(PacketSent), east.last(PacketTaken), west.last(PacketSettled)
     assert left.packet == taken.packet == settled.packet
@@ -136,7 +136,7 @@ def test_a_false_proof_is_refused_with_its_reason_and_spends_nothing(reason):
     assert east.do(E1, FORGERIES[reason](west, proof)) == reason
     assert east.last(ProofRefused).reason == reason
     assert (east.view().size, east.right()) == (0, None)
-    assert east.do(E1, build_submission(proof)) == "final"
+    assert east.do(E1, build_submission(proof)) == "committed"
 
 
 def test_one_signature_too_few_is_refused_and_so_is_an_observer_in_its_place():
@@ -167,7 +167,7 @@ def test_offices_on_two_ledgers_have_one_key_and_their_word_for_one_does_not_cou
 
     assert west.do(W1, build_submission(proof)) == "other-link"
     assert east.do(E1, build_submission(east.vouch(proof, WEST[1:]))) == "signature-wrong"
-    assert east.do(E1, build_submission(west.vouch(proof, WEST[1:]))) == "final"
+    assert east.do(E1, build_submission(west.vouch(proof, WEST[1:]))) == "committed"
 
 
 def test_a_packet_and_its_answer_count_once_whoever_signed_and_whoever_hands_them_in():
@@ -175,12 +175,12 @@ def test_a_packet_and_its_answer_count_once_whoever_signed_and_whoever_hands_the
     first = east.signed(E1, build_submission(proof))
 
     assert east.block(first, east.signed(E2, build_submission(west.vouch(proof, WEST[1:]))), first) == [
-        "final",
+        "committed",
         "taken-before",
         "repeated",
     ]
     assert east.view().size == 1
-    assert [carry(east, west), carry(east, west)] == ["final", "taken-before"]
+    assert [carry(east, west), carry(east, west)] == ["committed", "taken-before"]
 
 
 def test_packets_may_come_in_any_order():
@@ -188,7 +188,12 @@ def test_packets_may_come_in_any_order():
     for _ in range(5):
         west.do(W1, HEARTBEAT)
 
-    assert [carry(west, east, number) for number in (3, 0, 3, 1)] == ["final", "final", "taken-before", "final"]
+    assert [carry(west, east, number) for number in (3, 0, 3, 1)] == [
+        "committed",
+        "committed",
+        "taken-before",
+        "committed",
+    ]
     assert (east.view().missing, east.view().entered) == (2, (3,))
 
 
@@ -197,10 +202,10 @@ def test_expiry_counts_by_the_receivers_ledger_time_and_too_late_is_an_answer(be
     west, east, proof = sent()
     east.now = proof.item.expires_at - before_us - 1000
 
-    assert east.do(E1, build_submission(proof)) == (reason or "final")
-    assert carry(east, west) == "final"
+    assert east.do(E1, build_submission(proof)) == (reason or "committed")
+    assert carry(east, west) == "committed"
     assert west.last(PacketSettled).reason == reason
-    assert west.do(W1, extension()) == ("final" if reason else "already-extended")
+    assert west.do(W1, extension()) == ("committed" if reason else "already-extended")
 
 
 def test_the_sender_concludes_nothing_from_silence():
@@ -208,7 +213,7 @@ def test_the_sender_concludes_nothing_from_silence():
     west.now += 100 * EXPIRES_US
 
     assert west.do(W1, extension()) == "already-extended"
-    assert [carry(west, east), carry(east, west)] == ["final", "final"]
+    assert [carry(west, east), carry(east, west)] == ["committed", "committed"]
 
 
 def test_an_answer_to_a_packet_that_never_left_settles_nothing():
@@ -249,7 +254,14 @@ def test_a_restart_at_any_moment_changes_nothing():
         return said, west.events, east.events, west.view(), east.view()
 
     assert played(restart=True) == played(restart=False)
-    assert played(restart=True)[0][2:] == ["final", "final", "taken-before", "final", "taken-before", "final"]
+    assert played(restart=True)[0][2:] == [
+        "committed",
+        "committed",
+        "taken-before",
+        "committed",
+        "taken-before",
+        "committed",
+    ]
 
 
 def test_a_collector_leaves_out_what_a_dishonest_member_says():
@@ -292,12 +304,12 @@ class TestMembersChange:
 
         assert proof_of(west, east, 2) is None, "outgoing members sign nothing after their handover"
         assert east.do(E1, build_submission(proof_of(west, east, 2, epoch=1))) == "members-unknown"
-        assert [carry(west, east, number) for number in range(1, 6)] == ["final"] * 5
+        assert [carry(west, east, number) for number in range(1, 6)] == ["committed"] * 5
         assert east.last(MembersBelieved).members == (W1, W2, W4, *CODES[8:])
         assert east.do(E1, build_submission(old)) == "old-members"
         new = proof_of(west, east, 0)
         assert east.do(E1, build_submission(west.vouch(new, (W1, W2, W3, W4)))) == "members-unknown"
-        assert east.do(E1, build_submission(new)) == "final"
+        assert east.do(E1, build_submission(new)) == "committed"
 
     def test_a_replaced_event_key_is_believed_no_longer(self):
         def secret(office, role):
@@ -315,18 +327,18 @@ class TestMembersChange:
         change = RotateKey(W2, KeyRole.EVENT, keys[W2].event, signer(new).public_key)
         signatures = (sign_key_change(change, west.network, W2, one) for one in (secret(W2, KeyRole.EVENT), new))
 
-        assert west.do(W2, to_key_act(SignedKeyChange(change, *signatures))) == "final"
-        assert carry(west, east) == "final"
+        assert west.do(W2, to_key_act(SignedKeyChange(change, *signatures))) == "committed"
+        assert carry(west, east) == "committed"
         proof = proof_of(west, east, 0)
         assert W2 in proof.signers
         assert east.do(E1, build_submission(west.vouch(proof, proof.signers))) == "signature-wrong"
-        assert east.do(E1, build_submission(proof)) == "final"
+        assert east.do(E1, build_submission(proof)) == "committed"
 
     def test_notaries_are_not_concerned(self):
         west, east = pair(notaries=2)
         west.decide(ExpelOffice(W4))
 
-        assert cross(west, east, W1, extension()) == "final"
+        assert cross(west, east, W1, extension()) == "committed"
         assert (east.last(PacketTaken).number, east.last(PacketTaken).signers) == (0, (W1, W2))
         assert west.ask(W4, ProofQuery("bridge", 0, 0)).reason == "not-a-signer"
 
@@ -342,27 +354,27 @@ class TestSleeping:
         east.decide(Upgrade(format_signers_version("bridge", 1, (W1, W2, W3))))
         assert (east.view().state, east.last(MembersBelieved).signers) == ("open", ())
         assert east.do(E1, build_submission(old)) == "old-members"
-        assert [carry(west, east, 0), carry(west, east, 1)] == ["final", "final"]
+        assert [carry(west, east, 0), carry(west, east, 1)] == ["committed", "committed"]
         assert (east.view().believed.epoch, east.view().missing) == (1, 2)
 
     def test_heartbeats_keep_both_ends_awake(self):
         west, east = pair(max_proof_age_us=30 * SECOND)
         for seconds in (20, 40, 60):
             west.now = east.now = seconds * SECOND
-            assert cross(west, east, W1, HEARTBEAT) == "final"
+            assert cross(west, east, W1, HEARTBEAT) == "committed"
 
     def test_old_proofs_do_not_keep_a_link_awake(self):
         west, east, _ = sent(max_proof_age_us=30 * SECOND)
         west.do(W1, HEARTBEAT)
         east.now = 25 * SECOND
-        assert carry(west, east, 0) == "final"
+        assert carry(west, east, 0) == "committed"
         east.now = 31 * SECOND
 
         assert carry(west, east, 1) == "link-asleep"
 
     def test_a_time_in_the_future_does_not_either(self):
         west, east, proof = sent(max_proof_age_us=30 * SECOND)
-        assert east.do(E1, build_submission(west.vouch(with_head(proof, time=10**15), WEST))) == "final"
+        assert east.do(E1, build_submission(west.vouch(with_head(proof, time=10**15), WEST))) == "committed"
         east.now = 31 * SECOND
 
         assert east.do(E1, HEARTBEAT) == "link-asleep"
@@ -383,17 +395,17 @@ class TestTwoStories:
         false = another_story(west, proof, replace(proof.item, to_office=E2), WEST[1:])
         west.do(W1, HEARTBEAT)
 
-        assert [east.do(E1, build_submission(one)) for one in (false, proof)] == ["final", "two-stories"]
+        assert [east.do(E1, build_submission(one)) for one in (false, proof)] == ["committed", "two-stories"]
         east.start()
         assert carry(west, east) == east.do(E1, HEARTBEAT) == "link-stopped"
         east.decide(Upgrade(format_signers_version("bridge", 0, (W1,))))
-        assert [carry(west, east, 0), carry(west, east, 1)] == ["taken-before", "final"]
+        assert [carry(west, east, 0), carry(west, east, 1)] == ["taken-before", "committed"]
 
     def test_too_few_liars_cannot_stop_a_link(self):
         west, east, proof = sent()
         false = another_story(west, proof, replace(proof.item, to_office=E2), (W3, W4))
 
-        assert [east.do(E1, build_submission(one)) for one in (proof, false)] == ["final", "too-few-signatures"]
+        assert [east.do(E1, build_submission(one)) for one in (proof, false)] == ["committed", "too-few-signatures"]
         assert east.view().state == "open"
 
     def test_two_answers_to_one_packet_are_two_stories(self):
@@ -405,4 +417,4 @@ class TestTwoStories:
         head = replace(first.head, size=2, root=merkle.compute_merkle_root(leaves))
         false = east.vouch(replace(first, head=head, item=second, path=merkle.compute_audit_path(leaves, 1)), EAST)
 
-        assert [west.do(W1, build_submission(one)) for one in (first, false)] == ["final", "two-stories"]
+        assert [west.do(W1, build_submission(one)) for one in (first, false)] == ["committed", "two-stories"]

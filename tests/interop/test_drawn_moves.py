@@ -47,7 +47,7 @@ def fault_of(ledgers):
     on_its_way = sum(one.packet not in ended for one in of_title(ledgers, PacketSent))
     held = [right for ledger in ledgers if (right := ledger.right()) and right.title == "here"]
     sales = sum(
-        type(one) is EntryExecuted and (one.verb, one.outcome) == ("assign", "final")
+        type(one) is EntryExecuted and (one.verb, one.outcome) == ("assign", "committed")
         for ledger in ledgers
         for one in ledger.events
     )

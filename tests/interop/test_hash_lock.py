@@ -29,9 +29,9 @@ LOCKED_MOVE = replace(move(), hashlock=digest(SECRET))
 
 def locked():
     west, east = pair(hash_lock=True)
-    assert west.do(W1, LOCKED_MOVE) == "final"
+    assert west.do(W1, LOCKED_MOVE) == "committed"
     packet = west.view().items[0]
-    assert east.do(E1, LockTitle("bridge", packet)) == "final"
+    assert east.do(E1, LockTitle("bridge", packet)) == "committed"
     return west, east, packet
 
 
@@ -43,7 +43,11 @@ def test_lock_and_open_on_both_ledgers_move_the_title():
     west, east, packet = locked()
     assert titles(west, east) == ("moving", None)
 
-    assert east.do(E2, OpenLock("bridge", packet, SECRET)) == west.do(W2, OpenLock("bridge", packet, SECRET)) == "final"
+    assert (
+        east.do(E2, OpenLock("bridge", packet, SECRET))
+        == west.do(W2, OpenLock("bridge", packet, SECRET))
+        == "committed"
+    )
     assert titles(west, east) == ("elsewhere", "here")
     assert east.last(PacketTaken).packet == west.last(PacketSettled).packet
     assert east.do(E1, OpenLock("bridge", packet, SECRET)) == east.do(E1, LockTitle("bridge", packet)) == "taken-before"
@@ -69,7 +73,7 @@ def test_when_the_receiver_stands_still_the_title_goes_back_by_the_clock():
     )
     assert west.do(W1, OpenLock("bridge", packet)) == "lock-holds"
     west.now += EXPIRES_US
-    assert west.start().do(W1, OpenLock("bridge", packet)) == "final"
+    assert west.start().do(W1, OpenLock("bridge", packet)) == "committed"
     assert titles(west, east) == ("here", None)
 
 
@@ -80,9 +84,9 @@ def test_when_the_sender_stands_still_past_its_lock_there_are_two_titles():
 
     assert (west.do(W1, OpenLock("bridge", packet, SECRET)), west.do(W1, OpenLock("bridge", packet))) == (
         "too-late",
-        "final",
+        "committed",
     )
-    assert west.do(W1, sale(assignee="bert")) == east.do(E1, sale(assignee="carl")) == "final"
+    assert west.do(W1, sale(assignee="bert")) == east.do(E1, sale(assignee="carl")) == "committed"
 
 
 def test_an_order_between_lock_and_open_leaves_no_title_at_all():
@@ -93,7 +97,7 @@ def test_an_order_between_lock_and_open_leaves_no_title_at_all():
     east.do(E1, LockTitle("bridge", packet))
     east.do(E1, Freeze("mark", "", "disputed"))
 
-    assert [one.do(one.codes[0], OpenLock("bridge", packet, SECRET)) for one in (east, west)] == ["frozen", "final"]
+    assert [one.do(one.codes[0], OpenLock("bridge", packet, SECRET)) for one in (east, west)] == ["frozen", "committed"]
     assert titles(west, east) == ("elsewhere", "elsewhere")
 
 
@@ -113,7 +117,7 @@ def test_a_link_moves_titles_in_one_way_only(hash_lock):
     west, east = pair(hash_lock=hash_lock)
     own, other = (LOCKED_MOVE, move()) if hash_lock else (move(), LOCKED_MOVE)
 
-    assert [west.do(W1, other), west.do(W1, own)] == ["other-mechanism", "final"]
+    assert [west.do(W1, other), west.do(W1, own)] == ["other-mechanism", "committed"]
     if hash_lock:
         assert (carry(west, east), carry(east, west)) == ("other-mechanism", "unknown-packet")
     else:

@@ -74,13 +74,13 @@ class Network(Ledger):
         self.start()
         self.peer.start()
 
-        assert self.do("EM", filing("old")) == "final"
+        assert self.do("EM", filing("old")) == "committed"
         if is_rotated:
             self.rotate()
         request = seal_confidential_request(confidential_request(filing(), OFFICES, "4 %"), "terms", self.ciphers["EM"])
         number = find_sequence_start(1)  # a new key begins a new sequence
         content = Transaction("EM", number, DAY.toordinal(), "terms", *encode_request(request))
-        assert self.block(sign_with_named_key(self.named_key, NETWORK, content, self.signers["EM"])) == ["final"]
+        assert self.block(sign_with_named_key(self.named_key, NETWORK, content, self.signers["EM"])) == ["committed"]
 
         self.disclosure = read_confidential(self.first, self.ciphers["AU"], "EM", "terms")
         self.certificate = self.certify("mark")
@@ -113,7 +113,7 @@ class Network(Ledger):
             by_new=sign_key_change(change, NETWORK, "EM", secret),
         )
         self.rings["EM"].add_key(signer.public_key, signer)
-        assert self.do("EM", to_key_act(signed_change)) == "final"
+        assert self.do("EM", to_key_act(signed_change)) == "committed"
         self.renewed = renew_consortium(self.consortium, [signed_change], self.first.height)
         self.named_key = signer.public_key
         self.signers["EM"] = signer
@@ -206,11 +206,11 @@ def test_a_ledger_and_its_linked_ledger_refuse_the_entries_and_packets_of_a_name
     ours, namesake = (Network(tmp_path / name, is_rotated=is_rotated) for name in ("ours", "namesake"))
 
     for network in (namesake, ours):
-        assert network.do("AU", SendPacket("bridge", "heartbeat")) == "final"
+        assert network.do("AU", SendPacket("bridge", "heartbeat")) == "committed"
     for number in range(ours.view().size):
         foreign_proof = proof_of(namesake, namesake.peer, number)
         assert ours.peer.do(EAST[0], build_submission(foreign_proof)) == "signature-wrong"
-        assert carry(ours, ours.peer, number) == carry(namesake, namesake.peer, number) == "final"
+        assert carry(ours, ours.peer, number) == carry(namesake, namesake.peer, number) == "committed"
 
     mempool = Mempool("AU", ours.verifier, keys=ours.first.state.keys)
     assert mempool.admit(0, namesake.disclosure.entry) == (KEY_UNKNOWN if is_rotated else NOT_SIGNED)

@@ -51,7 +51,7 @@ def linked():
         )
         here.links["bridge"] = replace(here.links["bridge"], neighbours=neighbours)
         here.start()
-    assert west.do(W1, filing()) == "final"
+    assert west.do(W1, filing()) == "committed"
     return west, east
 
 
@@ -66,7 +66,7 @@ def settle(west, east):
 
 def extended():
     west, east = linked()
-    assert west.do(W1, actions.Extend("mark", (E1,))) == "final"
+    assert west.do(W1, actions.Extend("mark", (E1,))) == "committed"
     settle(west, east)
     return west, east
 
@@ -133,13 +133,13 @@ def test_an_act_that_changes_an_item_of_another_ledger_is_refused():
     assert east.do(E1, sale(goods=(9,))) in {"title-elsewhere", "partial-not-allowed"}
     assert east.do(E1, sale("bert", "anna")) == "not-owner"
     assert west.do(W1, SendPacket("bridge", "extension", "mark", E2)) == "other-mechanism"
-    assert west.do(W1, move()) == "final"
+    assert west.do(W1, move()) == "committed"
     assert (
         west.do(W1, actions.Correct("mark", west.right().history[0].entry.hex(), "words", "X", ""))
         == "title-in-transit"
     )
     settle(west, east)
-    assert (west.do(W1, sale()), east.do(E1, sale())) == ("title-elsewhere", "final")
+    assert (west.do(W1, sale()), east.do(E1, sale())) == ("title-elsewhere", "committed")
     settle(west, east)
     assert record(west) == record(east)
     assert broken(west) == broken(east) == []
@@ -148,9 +148,9 @@ def test_an_act_that_changes_an_item_of_another_ledger_is_refused():
 def test_a_packet_is_not_taken_before_the_one_that_it_names():
     west, east = extended()
     first = west.view().size
-    assert [west.do(W1, sale()), west.do(W1, sale("bert", "cora"))] == ["final", "final"]
+    assert [west.do(W1, sale()), west.do(W1, sale("bert", "cora"))] == ["committed", "committed"]
 
-    assert [carry(west, east, first + step) for step in (1, 0, 1)] == ["out-of-order", "final", "final"]
+    assert [carry(west, east, first + step) for step in (1, 0, 1)] == ["out-of-order", "committed", "committed"]
     assert east.right().owners == (("cora", 1, 1),)
 
 
@@ -162,8 +162,10 @@ def test_a_long_record_takes_several_packets_and_counts_with_the_last():
     size = west.view().size
 
     assert size > 2
-    assert [(carry(west, east, number), east.right()) for number in range(size - 1)] == [("final", None)] * (size - 1)
-    assert carry(west, east, size - 1) == "final"
+    assert [(carry(west, east, number), east.right()) for number in range(size - 1)] == [("committed", None)] * (
+        size - 1
+    )
+    assert carry(west, east, size - 1) == "committed"
     assert len(east.right().licences) == 120
     assert broken(east) == []
 
@@ -180,7 +182,7 @@ def test_licences_that_crossed_have_one_order_and_collide_on_both_ledgers():
 
 def test_a_basis_travels_with_what_rests_on_it():
     west, east = linked()
-    assert west.do(W1, replace(filing("later"), priority_of="mark")) == "final"
+    assert west.do(W1, replace(filing("later"), priority_of="mark")) == "committed"
     west.do(W1, actions.Extend("later", (E1,)))
     settle(west, east)
     west.do(W1, sale())
@@ -197,7 +199,7 @@ def test_a_reopened_link_gets_everything_again_and_forgets_a_false_version():
         items = decode_items(changed("title", tokens=((1, 1, "thief", 1, 1),))(raw))
         return encode_items([replace(one, version=99) for one in items if one.key == TITLE])
 
-    assert lie(west, east, stolen) == "final"
+    assert lie(west, east, stolen) == "committed"
     assert east.right().owners == (("thief", 1, 1),)
     east.decide(Upgrade(format_signers_version("bridge", 0, WEST)))
     settle(west, east)
@@ -212,7 +214,7 @@ def test_a_restarted_ledger_has_the_same_record_and_list():
     before = record(west), west.view()
 
     assert (record(west.start()), west.view()) == before
-    assert carry(west, east) == "final"
+    assert carry(west, east) == "committed"
 
 
 @pytest.mark.sampled(7)
@@ -257,4 +259,4 @@ def test_no_changed_byte_of_signed_items_stops_a_ledger():
         east.first.registers.list_effects(E1, date(2060, 1, 1))
         east.do(E1, licence())
 
-    assert {"final", "unreadable"} <= outcomes
+    assert {"committed", "unreadable"} <= outcomes

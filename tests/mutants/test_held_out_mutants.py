@@ -121,7 +121,7 @@ def w06():
     core = leader_with_a_follower(pending := FakePending(AA))
     core.confirm(0, "earlier")
     core.timeout(0, "heartbeat")
-    pending.admit(transaction("final"))
+    pending.admit(transaction("committed"))
     core.request(0)
     core.receive(0, AB, raft.AppendAccepted(1, 2))
     core.receive(0, AC, raft.ReadIndex(1, 7))

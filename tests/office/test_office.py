@@ -191,7 +191,7 @@ def test_a_decision_becomes_a_durable_block_before_it_is_shown_and_never_leaves_
     assert isinstance(effects[1].event, BlockCommitted)
     executed = effects[2].event
     assert isinstance(executed, EntryExecuted)
-    assert (executed.office, executed.signer, executed.outcome, executed.right) == (A, B, "final", "mark")
+    assert (executed.office, executed.signer, executed.outcome, executed.right) == (A, B, "committed", "mark")
     assert harness.office.height == 1
     assert executed.changed == (B,)
 
@@ -223,7 +223,7 @@ def test_an_entry_decided_twice_is_executed_once(harness):
     entry = harness.signed(B, 1, filing())
     first, second = harness.decide(batch(entry)), harness.decide(batch(entry))
 
-    assert [effects[2].event.outcome for effects in (first, second)] == ["final", "repeated"]
+    assert [effects[2].event.outcome for effects in (first, second)] == ["committed", "repeated"]
 
 
 # ---- duties -------------------------------------------------------------------------------------

@@ -51,34 +51,34 @@ def under(monkeypatch):
 
 def test_an_observer_counts_neither_as_signer_nor_in_the_base(under):
     ledger = under(constitution=WITH_OBSERVER)
-    assert [ledger.revoke_by(C), ledger.revoke_by(B)] == ["not-authorised", "final"]
+    assert [ledger.revoke_by(C), ledger.revoke_by(B)] == ["not-authorised", "committed"]
 
 
 def test_all_members_count_for_the_key_of_an_observer(under):
     ledger = under(constitution=WITH_OBSERVER)
     results = [ledger.execute(B, revocation(C, others=signers)) for signers in ((A,), (A, B))]
-    assert results == ["not-authorised", "final"]
+    assert results == ["not-authorised", "committed"]
 
 
 def test_an_expelled_office_no_longer_counts(under):
     ledger = under()
     assert ledger.revoke_by(B) == "not-authorised"
     ledger.adopt(ExpelOffice(C))
-    assert [ledger.revoke_by(C), ledger.revoke_by(B)] == ["not-authorised", "final"]
+    assert [ledger.revoke_by(C), ledger.revoke_by(B)] == ["not-authorised", "committed"]
 
 
 @pytest.mark.parametrize(("constitution", "motion"), [(WITH_OBSERVER, AdmitOffice(C)), (None, SuspendOffice(C))])
 def test_an_admitted_or_suspended_office_counts(under, constitution, motion):
     ledger = under(constitution=constitution)
     ledger.adopt(motion)
-    assert [ledger.revoke_by(B), ledger.revoke_by(B, C)] == ["not-authorised", "final"]
+    assert [ledger.revoke_by(B), ledger.revoke_by(B, C)] == ["not-authorised", "committed"]
 
 
 def test_all_offices_count_until_the_members_adopt_the_edition(under):
     ledger = under("2027-04", constitution=WITH_OBSERVER)
     assert ledger.revoke_by(B) == "not-authorised"
     ledger.adopt(Upgrade("law 2027-05"))
-    assert ledger.revoke_by(B) == "final"
+    assert ledger.revoke_by(B) == "committed"
 
 
 @pytest.mark.parametrize(("after", "is_revoked"), [(0, False), (1, False), (4, True)])

@@ -63,7 +63,7 @@ def test_an_entry_of_governance_has_a_receipt_of_the_same_shape(ledger):
     (receipt,), _ = ledger.block(ledger.entry(A, OUT))
 
     assert (receipt.verb, receipt.right, receipt.kind, receipt.outcome, receipt.reason) == (
-        "propose", "out", MOTION_KIND, "final", "",
+        "propose", "out", MOTION_KIND, "committed", "",
     )  # fmt: skip
     assert (receipt.signer, receipt.reference, receipt.owners, receipt.changed_registers) == (A, "step", (), ())
 
@@ -88,7 +88,7 @@ def test_an_office_that_is_no_member_of_the_constitution_has_no_ballot():
     ledger.state = ReplicatedState(PROFILES, Constitution((A, B)))
 
     assert ledger.do((A, Motion("m", Upgrade("2"))), (C, Ballot("m", "yes")), (C, Motion("n", Upgrade("2")))) == [
-        "final", "not-a-member", "not-a-member",
+        "committed", "not-a-member", "not-a-member",
     ]  # fmt: skip
 
 
@@ -102,7 +102,7 @@ def test_bytes_that_are_nothing_are_refused_and_never_raise(ledger):
     receipts, _ = ledger.block(odd, SignedTransaction(b"\xc1", bytes(64)), ledger.entry(B, OUT))
 
     assert [(receipt.outcome, receipt.reason) for receipt in receipts] == [
-        ("refused", "unreadable"), ("refused", "unreadable"), ("final", ""),
+        ("refused", "unreadable"), ("refused", "unreadable"), ("committed", ""),
     ]  # fmt: skip
 
 
@@ -169,15 +169,15 @@ def test_time_is_that_of_the_block_whatever_the_proposers_clock_says(ledger):
 
 
 def test_a_suspended_office_is_refused_from_the_stated_height_on_and_not_before(ledger):
-    assert ledger.decide(OUT)[-1] == "final"
+    assert ledger.decide(OUT)[-1] == "committed"
     assert ledger.state.council.suspended_offices == (C,)
-    assert ledger.do((C, filing()), (B, filing("other"))) == ["office-suspended", "final"]
+    assert ledger.do((C, filing()), (B, filing("other"))) == ["office-suspended", "committed"]
 
 
 def test_in_the_block_of_the_decision_itself_it_may_still_write(ledger):
     acts = [(A, OUT), *((office, Ballot("out", "yes")) for office in OFFICES), (C, filing())]
 
-    assert ledger.do(*acts)[-1] == "final"
+    assert ledger.do(*acts)[-1] == "committed"
     assert ledger.do((C, filing("later"))) == ["office-suspended"]
 
 
@@ -186,14 +186,14 @@ def test_a_readmitted_office_writes_again_and_the_refused_entry_stays_refused(le
     ledger.do((C, filing()))
     ledger.decide(BACK)
 
-    assert ledger.do((C, filing("again"))) == ["final"]
+    assert ledger.do((C, filing("again"))) == ["committed"]
     assert ledger.state.registers.right("mark") is None
 
 
 def test_a_suspended_office_keeps_its_ballots(ledger):
     ledger.decide(OUT)
 
-    assert ledger.do((C, BACK), (C, Ballot("back", "yes"))) == ["final", "final"]
+    assert ledger.do((C, BACK), (C, Ballot("back", "yes"))) == ["committed", "committed"]
 
 
 def test_a_suspended_office_does_not_move_the_legal_calendar(ledger):
@@ -237,7 +237,7 @@ def test_an_office_that_enacted_otherwise_finds_nothing_of_the_others_and_works_
     monkeypatch.undo()
 
     assert honest.do((C, filing())) == ["office-suspended"]
-    assert odd.do((C, filing())) == ["final"]
+    assert odd.do((C, filing())) == ["committed"]
 
 
 def test_a_replayed_ledger_gives_the_same_roots():

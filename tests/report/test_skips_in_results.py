@@ -80,8 +80,8 @@ def test_the_table_of_entries_and_the_report_show_the_skip(facts):
     rows = Ledger("GB", result.ledgers["GB"], result.trace.compact).entries()
     assert [(row["reference"], row["right"], row["outcome"]) for row in rows][1:4] == [
         ("second", "nova", "skipped"),
-        ("first", "nova", "final"),
-        ("second", "nova", "final"),
+        ("first", "nova", "committed"),
+        ("second", "nova", "committed"),
     ]
     assert gather_measurements(result, build_summary(result), 0).skipped_entries == 1
 

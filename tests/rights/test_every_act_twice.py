@@ -1,6 +1,6 @@
 """Every act is done twice, and again after its reversal. Expectations come from the manual, not from the rules' code.
 
-A row reads `verb OFFICE details | final, or the reason of the refusal | state afterwards`. A refusal must change
+A row reads `verb OFFICE details | committed, or the reason of the refusal | state afterwards`. A refusal must change
 nothing. The right is `nova`, and the second deposit of a story has the id `deposit-2`.
 """
 
@@ -37,8 +37,8 @@ PAYMENT = "for: royalty, amount: 300 USD"
 DEPOSIT = "by: ann, text: A drawing., to: [EM, GB, JP]"
 
 APPLICATION = f"""
-    register EM {FILING} | final
-    extend EM {TO_GB} | final
+    register EM {FILING} | committed
+    extend EM {TO_GB} | committed
 """
 MARK = f"""{APPLICATION}
     jump 1 year | | status: EM registered, GB registered
@@ -46,457 +46,457 @@ MARK = f"""{APPLICATION}
 
 STORIES = {
     "register": f"""
-        register EM {FILING} | final | status: EM published; owners: ann 1
+        register EM {FILING} | committed | status: EM published; owners: ann 1
         refile EM | right-exists
         refile GB | right-exists
-        surrender EM | final | status: EM withdrawn
+        surrender EM | committed | status: EM withdrawn
         refile EM | right-exists
     """,
     "register: under another name": f"""
         # Japan examines earlier marks, but an owner's own mark is no obstacle.
-        register JP right: first, {FILING} | final
-        register JP right: second, {FILING} | final
-        surrender JP right: first | final
-        surrender JP right: second | final
-        register JP {FILING} | final | status: JP registered; owners: ann 1
+        register JP right: first, {FILING} | committed
+        register JP right: second, {FILING} | committed
+        surrender JP right: first | committed
+        surrender JP right: second | committed
+        register JP {FILING} | committed | status: JP registered; owners: ann 1
     """,
     "import": """
-        import EM | final | status: EM registered; expiry: EM 2030-05
+        import EM | committed | status: EM registered; expiry: EM 2030-05
         import EM | right-exists
-        assign EM from: ann, to: bob | final | owners: bob 1
+        assign EM from: ann, to: bob | committed | owners: bob 1
         import EM | right-exists
-        surrender EM | final | status: EM surrendered
+        surrender EM | committed | status: EM surrendered
         import EM | right-exists
     """,
     "extend": f"""{MARK}
         extend EM {TO_GB} | already-extended
-        surrender GB | final | status: EM registered, GB surrendered
-        extend EM {TO_GB} | final | status: EM registered, GB published
+        surrender GB | committed | status: EM registered, GB surrendered
+        extend EM {TO_GB} | committed | status: EM registered, GB published
         extend EM {TO_GB} | already-extended
         jump 1 year | | expiry: EM 2036-03, GB 2037-03
     """,
     "extend: Madrid": f"""{MARK}
-        extend EM to: [JP], route: madrid | final | expiry: EM 2036-03, GB 2036-03, JP 2037-03
+        extend EM to: [JP], route: madrid | committed | expiry: EM 2036-03, GB 2036-03, JP 2037-03
         extend EM to: [JP], route: madrid | already-extended
         jump 2 years
-        surrender JP | final | status: EM registered, GB registered, JP surrendered
-        extend EM to: [JP], route: madrid | final | expiry: EM 2036-03, GB 2036-03, JP 2037-03
+        surrender JP | committed | status: EM registered, GB registered, JP surrendered
+        extend EM to: [JP], route: madrid | committed | expiry: EM 2036-03, GB 2036-03, JP 2037-03
     """,
     "answer": f"""{APPLICATION}
-        answer GB | final | status: EM published, GB published
+        answer GB | committed | status: EM published, GB published
         answer GB | not-designated
         answer JP | not-designated
-        surrender GB | final | status: EM published, GB withdrawn
+        surrender GB | committed | status: EM published, GB withdrawn
         answer GB | not-designated
-        extend EM {TO_GB} | final
-        answer GB | final | status: EM published, GB published
+        extend EM {TO_GB} | committed
+        answer GB | committed | status: EM published, GB published
     """,
     "advertise": f"""{APPLICATION}
-        advertise GB | final | status: EM published, GB published
+        advertise GB | committed | status: EM published, GB published
         jump 1 month
         advertise GB | nothing-to-advertise
         # A publication has no reversal. The nearest is to withdraw and file again.
-        surrender GB | final | status: EM published, GB withdrawn
+        surrender GB | committed | status: EM published, GB withdrawn
         advertise GB | life-cycle
-        extend EM {TO_GB} | final | status: EM published, GB filed
-        advertise GB | final | status: EM published, GB published
+        extend EM {TO_GB} | committed | status: EM published, GB filed
+        advertise GB | committed | status: EM published, GB published
     """,
     "grant": """
-        register GB kind: patent, owner: ann | final | status: GB examination
+        register GB kind: patent, owner: ann | committed | status: GB examination
         jump 2 years
-        grant GB | final | status: GB in-force; expiry: GB 2046-03
+        grant GB | committed | status: GB in-force; expiry: GB 2046-03
         grant GB | nothing-to-decide
         grant DE | no-part-here
-        challenge GB by: bob, ground: invalidity | final
+        challenge GB by: bob, ground: invalidity | committed
         grant GB | nothing-to-decide
-        decide GB upheld: yes | final | status: GB ceased
+        decide GB upheld: yes | committed | status: GB ceased
         grant GB | life-cycle
     """,
     "refuse": f"""{APPLICATION}
-        refuse GB part_of: [25] | final | classes: EM 9 25, GB 9
+        refuse GB part_of: [25] | committed | classes: EM 9 25, GB 9
         refuse GB part_of: [25] | goods-outside-right
-        refuse GB | final | status: EM filed, GB refused
+        refuse GB | committed | status: EM filed, GB refused
         refuse GB | life-cycle
         # There is no appeal. The nearest reversal is a new filing.
-        extend EM {TO_GB} | final | classes: EM 9 25, GB 9 25
-        refuse GB | final | status: EM filed, GB refused
-        refuse EM | final | status: EM refused, GB refused
+        extend EM {TO_GB} | committed | classes: EM 9 25, GB 9 25
+        refuse GB | committed | status: EM filed, GB refused
+        refuse EM | committed | status: EM refused, GB refused
     """,
     "assign": f"""{MARK}
-        assign EM {QUARTER}, contract: x | final | owners: ann 3/4, bob 1/4
+        assign EM {QUARTER}, contract: x | committed | owners: ann 3/4, bob 1/4
         assign EM {QUARTER}, contract: x | already-recorded
-        assign GB {QUARTER}, contract: x | final | owners: ann 3/4, bob 1/4
-        assign EM from: bob, to: ann, share: 25 %, consent: [ann] | final | owners: ann 1
+        assign GB {QUARTER}, contract: x | committed | owners: ann 3/4, bob 1/4
+        assign EM from: bob, to: ann, share: 25 %, consent: [ann] | committed | owners: ann 1
         assign EM {QUARTER}, contract: x | already-recorded
         assign GB {QUARTER}, contract: x | already-recorded
-        assign EM {QUARTER}, contract: y | final | owners: ann 3/4, bob 1/4
+        assign EM {QUARTER}, contract: y | committed | owners: ann 3/4, bob 1/4
     """,
     "assign: without a name": f"""{MARK}
-        assign EM from: ann, to: bob | final | owners: bob 1
+        assign EM from: ann, to: bob | committed | owners: bob 1
         assign EM from: ann, to: bob | not-owner
-        assign EM from: bob, to: ann | final | owners: ann 1
-        assign EM from: ann, to: bob | final | owners: bob 1
+        assign EM from: bob, to: ann | committed | owners: ann 1
+        assign EM from: ann, to: bob | committed | owners: bob 1
     """,
     "assign: one class": f"""{MARK}
-        assign EM from: ann, to: bob, part_of: [25], contract: x | final | divisions: nova/2 bob
+        assign EM from: ann, to: bob, part_of: [25], contract: x | committed | divisions: nova/2 bob
         assign EM from: ann, to: bob, part_of: [25], contract: x | already-recorded
-        assign GB from: ann, to: bob, part_of: [25], contract: x | final | divisions: nova/2 bob
-        assign EM from: bob, to: ann, part_of: [25] | final | divisions: nova/2 ann
+        assign GB from: ann, to: bob, part_of: [25], contract: x | committed | divisions: nova/2 bob
+        assign EM from: bob, to: ann, part_of: [25] | committed | divisions: nova/2 ann
         assign EM from: ann, to: bob, part_of: [25], contract: x | already-recorded
-        assign EM from: ann, to: bob, part_of: [25], contract: y | final | divisions: nova/2 bob; owners: ann 1
+        assign EM from: ann, to: bob, part_of: [25], contract: y | committed | divisions: nova/2 bob; owners: ann 1
     """,
     "assign: one territory": f"""{MARK}
-        assign GB from: ann, to: bob, territory: [GB], contract: x | final | divisions: nova/2 bob
+        assign GB from: ann, to: bob, territory: [GB], contract: x | committed | divisions: nova/2 bob
         assign GB from: ann, to: bob, territory: [GB], contract: x | already-recorded
-        assign GB from: bob, to: ann, territory: [GB] | final | divisions: nova/2 ann
+        assign GB from: bob, to: ann, territory: [GB] | committed | divisions: nova/2 ann
         assign GB from: ann, to: bob, territory: [GB], contract: x | already-recorded
-        assign GB from: ann, to: bob, territory: [GB], contract: y | final | divisions: nova/2 bob; owners: ann 1
+        assign GB from: ann, to: bob, territory: [GB], contract: y | committed | divisions: nova/2 bob; owners: ann 1
     """,
     "assign: struck out": f"""{MARK}
-        assign EM {QUARTER}, contract: x | final
-        assign GB {QUARTER}, contract: x | final
-        correct EM owner: ann, in_place_of: bob | final | owners: ann 1
+        assign EM {QUARTER}, contract: x | committed
+        assign GB {QUARTER}, contract: x | committed
+        correct EM owner: ann, in_place_of: bob | committed | owners: ann 1
         assign EM {QUARTER}, contract: x | already-recorded
-        assign EM {QUARTER}, contract: y | final | owners: ann 3/4, bob 1/4
+        assign EM {QUARTER}, contract: y | committed | owners: ann 3/4, bob 1/4
     """,
     "record": f"""{MARK}
-        assign EM from: ann, to: bob | final | unrecorded: GB
-        record GB | final | unrecorded: none; owners: bob 1
+        assign EM from: ann, to: bob | committed | unrecorded: GB
+        record GB | committed | unrecorded: none; owners: bob 1
         record GB | nothing-to-record
         record EM | nothing-to-record
-        assign EM from: bob, to: ann | final | unrecorded: GB
-        record GB | final | unrecorded: none; owners: ann 1
+        assign EM from: bob, to: ann | committed | unrecorded: GB
+        record GB | committed | unrecorded: none; owners: ann 1
     """,
     "record: change of name": f"""{MARK}
-        record EM new_name: Anna | final | names: EM Anna
+        record EM new_name: Anna | committed | names: EM Anna
         record EM new_name: Anna | name-unchanged
-        record GB new_name: Anna | final | names: EM Anna, GB Anna
-        record EM new_name: ann | final | names: EM ann, GB Anna
-        record EM new_name: Anna | final | names: EM Anna, GB Anna; owners: ann 1
+        record GB new_name: Anna | committed | names: EM Anna, GB Anna
+        record EM new_name: ann | committed | names: EM ann, GB Anna
+        record EM new_name: Anna | committed | names: EM Anna, GB Anna; owners: ann 1
     """,
     "correct": f"""{MARK}
         # A remark changes no data, so it has no reversal but another remark.
-        correct EM grounds: misprint | final | remarks: 1
-        correct EM grounds: misprint | final | remarks: 2
-        correct EM grounds: no misprint | final | remarks: 3
-        correct EM grounds: misprint | final | remarks: 4; owners: ann 1
+        correct EM grounds: misprint | committed | remarks: 1
+        correct EM grounds: misprint | committed | remarks: 2
+        correct EM grounds: no misprint | committed | remarks: 3
+        correct EM grounds: misprint | committed | remarks: 4; owners: ann 1
     """,
     "correct: owner": f"""{MARK}
-        correct EM owner: bob | final | owners: bob 1
+        correct EM owner: bob | committed | owners: bob 1
         correct EM owner: bob | owner-unchanged
         correct GB owner: bob | entry-of-another-office
-        correct EM owner: ann | final | owners: ann 1
-        correct EM owner: bob | final | owners: bob 1
+        correct EM owner: ann | committed | owners: ann 1
+        correct EM owner: bob | committed | owners: bob 1
     """,
     "correct: assignee": f"""{MARK}
-        assign EM {QUARTER}, contract: x | final
-        correct EM owner: cy, in_place_of: bob | final | owners: ann 3/4, cy 1/4
+        assign EM {QUARTER}, contract: x | committed
+        correct EM owner: cy, in_place_of: bob | committed | owners: ann 3/4, cy 1/4
         correct EM owner: cy, in_place_of: bob | owner-not-entered
         assign EM {QUARTER}, contract: x | already-recorded
-        correct EM owner: bob, in_place_of: cy | final | owners: ann 3/4, bob 1/4
-        correct EM owner: cy, in_place_of: bob | final | owners: ann 3/4, cy 1/4
+        correct EM owner: bob, in_place_of: cy | committed | owners: ann 3/4, bob 1/4
+        correct EM owner: cy, in_place_of: bob | committed | owners: ann 3/4, cy 1/4
     """,
     "license": f"""{MARK}
-        license EM {LICENCE}, contract: x | final
+        license EM {LICENCE}, contract: x | committed
         license EM {LICENCE}, contract: x | already-recorded
-        license GB {LICENCE}, contract: x | final
+        license GB {LICENCE}, contract: x | committed
         jump 1 year | | licensees: EM lea, GB lea
-        end-licence EM licensee: lea | final | licensees: GB lea
-        end-licence GB licensee: lea | final | licensees: none
+        end-licence EM licensee: lea | committed | licensees: GB lea
+        end-licence GB licensee: lea | committed | licensees: none
         jump 1 year | | royalties: 1000
         license EM {LICENCE}, contract: x | already-recorded
-        license EM {LICENCE}, contract: y | final
+        license EM {LICENCE}, contract: y | committed
         jump 13 months | | licensees: EM lea; royalties: 2000
     """,
     "license: sub-licence": f"""{MARK}
-        license GB from: ann, to: lea, territory: [GB], exclusive: yes, sublicence: yes | final
-        license GB from: lea, to: cy, territory: [GB], contract: x | final | licensees: GB cy, GB lea
+        license GB from: ann, to: lea, territory: [GB], exclusive: yes, sublicence: yes | committed
+        license GB from: lea, to: cy, territory: [GB], contract: x | committed | licensees: GB cy, GB lea
         license GB from: lea, to: cy, territory: [GB], contract: x | already-recorded
-        end-licence GB licensee: lea | final | licensees: none
-        license GB from: ann, to: lea, territory: [GB], exclusive: yes, sublicence: yes | final | licensees: GB lea
-        license GB from: lea, to: cy, territory: [GB], contract: y | final | licensees: GB cy, GB lea
+        end-licence GB licensee: lea | committed | licensees: none
+        license GB from: ann, to: lea, territory: [GB], exclusive: yes, sublicence: yes | committed | licensees: GB lea
+        license GB from: lea, to: cy, territory: [GB], contract: y | committed | licensees: GB cy, GB lea
     """,
     "end-licence": f"""{MARK}
-        license EM {LICENCE} | final
-        license GB {LICENCE} | final
+        license EM {LICENCE} | committed
+        license GB {LICENCE} | committed
         jump 1 year
-        end-licence EM licensee: lea | final | licensees: GB lea
+        end-licence EM licensee: lea | committed | licensees: GB lea
         jump 1 year | | royalties: 1000
         end-licence EM licensee: lea | no-such-licence
-        end-licence GB licensee: lea | final | licensees: none; royalties: 1000
-        license EM {LICENCE} | final
+        end-licence GB licensee: lea | committed | licensees: none; royalties: 1000
+        license EM {LICENCE} | committed
         jump 1 year | | licensees: EM lea
-        end-licence EM licensee: lea | final | licensees: none
+        end-licence EM licensee: lea | committed | licensees: none
         jump 2 years | | royalties: 2000
     """,
     "pay": f"""{MARK}
-        license EM {LICENCE} | final
-        license GB {LICENCE} | final
+        license EM {LICENCE} | committed
+        license GB {LICENCE} | committed
         jump 13 months | | royalties: 1000
-        pay EM {PAYMENT}, contract: x | final | royalties: 700
+        pay EM {PAYMENT}, contract: x | committed | royalties: 700
         pay EM {PAYMENT}, contract: x | already-recorded
         pay GB {PAYMENT}, contract: x | already-recorded
-        pay GB {PAYMENT} | final | royalties: 400
-        pay GB {PAYMENT} | final | royalties: 100
+        pay GB {PAYMENT} | committed | royalties: 400
+        pay GB {PAYMENT} | committed | royalties: 100
         # There is no refund. The nearest reversal is a new debt.
         jump 1 year | | royalties: 1100
         pay EM {PAYMENT}, contract: x | already-recorded
-        pay EM {PAYMENT}, contract: y | final | royalties: 800
+        pay EM {PAYMENT}, contract: y | committed | royalties: 800
     """,
     "pay: annual fee": """
-        register GB kind: patent, owner: ann | final
-        grant GB | final
+        register GB kind: patent, owner: ann | committed
+        grant GB | committed
         jump 4 years
-        pay GB for: annual-fee | final | status: GB in-force
+        pay GB for: annual-fee | committed | status: GB in-force
         pay GB for: annual-fee | too-early
         jump 20 months | | status: GB ceased
         pay GB for: annual-fee | life-cycle
-        restore GB | final | status: GB in-force
+        restore GB | committed | status: GB in-force
         pay GB for: annual-fee | too-early
         jump 4 months
-        pay GB for: annual-fee | final | status: GB in-force
+        pay GB for: annual-fee | committed | status: GB in-force
     """,
     "pay: renewal fee": f"""{MARK}
         jump 2036-01-15
-        pay EM for: renewal-fee | final | expiry: EM 2046-03, GB 2036-03
+        pay EM for: renewal-fee | committed | expiry: EM 2046-03, GB 2036-03
         pay EM for: renewal-fee | too-early
         renew EM | too-early
         jump 10 years
-        pay EM for: renewal-fee | final | expiry: EM 2056-03
+        pay EM for: renewal-fee | committed | expiry: EM 2056-03
     """,
     "renew": f"""{MARK}
         jump 2036-01-15
-        renew EM | final | expiry: EM 2046-03, GB 2036-03
+        renew EM | committed | expiry: EM 2046-03, GB 2036-03
         renew EM | too-early
-        renew GB | final | expiry: EM 2046-03, GB 2046-03
+        renew GB | committed | expiry: EM 2046-03, GB 2046-03
         # A renewal has no reversal. The nearest are a surrender and the end of the new term.
-        surrender GB | final
+        surrender GB | committed
         jump 10 years
         renew GB | life-cycle
-        renew EM | final | expiry: EM 2056-03
+        renew EM | committed | expiry: EM 2056-03
     """,
     "renew: Madrid": f"""{MARK}
-        extend EM to: [JP], route: madrid | final
+        extend EM to: [JP], route: madrid | committed
         jump 2036-01-15
-        renew EM | final | expiry: EM 2046-03, GB 2036-03, JP 2037-03
+        renew EM | committed | expiry: EM 2046-03, GB 2036-03, JP 2037-03
         jump 1 year
-        renew EM | final | expiry: EM 2046-03, JP 2047-03
+        renew EM | committed | expiry: EM 2046-03, JP 2047-03
         renew EM | too-early
         renew JP | renewed-centrally
     """,
     "restore": f"""{MARK}
-        license EM from: ann, to: lea, territory: [EM] | final
+        license EM from: ann, to: lea, territory: [EM] | committed
         jump 2036-11-03 | | status: EM expired, GB expired; licensees: none
-        restore EM | final | expiry: EM 2046-03; licensees: EM lea
+        restore EM | committed | expiry: EM 2046-03; licensees: EM lea
         restore EM | nothing-to-restore
-        restore GB | final | expiry: EM 2046-03, GB 2046-03
-        surrender GB | final
+        restore GB | committed | expiry: EM 2046-03, GB 2046-03
+        surrender GB | committed
         restore GB | nothing-to-restore
         jump 10 years | | status: EM expired, GB surrendered; licensees: none
-        restore EM | final | expiry: EM 2056-03; licensees: EM lea
+        restore EM | committed | expiry: EM 2056-03; licensees: EM lea
     """,
     "surrender": f"""{MARK}
-        license GB from: ann, to: lea, territory: [GB] | final
-        pledge GB {PLEDGE} | final
-        surrender GB part_of: [25], consent: [lea, bank] | final | classes: EM 9 25, GB 9
+        license GB from: ann, to: lea, territory: [GB] | committed
+        pledge GB {PLEDGE} | committed
+        surrender GB part_of: [25], consent: [lea, bank] | committed | classes: EM 9 25, GB 9
         surrender GB part_of: [25], consent: [lea, bank] | goods-outside-right
-        surrender GB consent: [lea, bank] | final | status: EM registered, GB surrendered
+        surrender GB consent: [lea, bank] | committed | status: EM registered, GB surrendered
         surrender GB | life-cycle
         # A surrender is final. The nearest reversal is a new filing, which is unencumbered.
         jump 1 month
-        extend EM {TO_GB} | final | licensees: none; interests: none
-        surrender GB | final | status: EM registered, GB withdrawn
-        surrender EM | final | status: EM surrendered, GB withdrawn
+        extend EM {TO_GB} | committed | licensees: none; interests: none
+        surrender GB | committed | status: EM registered, GB withdrawn
+        surrender EM | committed | status: EM surrendered, GB withdrawn
     """,
     "freeze": f"""{MARK}
-        freeze EM by: bank | final | frozen: EM
+        freeze EM by: bank | committed | frozen: EM
         freeze EM by: bank | already-frozen
-        freeze GB by: bank | final | frozen: EM, GB
-        unfreeze EM | final | frozen: GB
-        freeze EM by: bank | final | frozen: EM, GB
+        freeze GB by: bank | committed | frozen: EM, GB
+        unfreeze EM | committed | frozen: GB
+        freeze EM by: bank | committed | frozen: EM, GB
         assign EM from: ann, to: bob | frozen
     """,
     "unfreeze": f"""{MARK}
-        freeze EM by: bank | final
-        freeze EM by: cy | final
-        unfreeze EM by: bank | final | frozen: EM
+        freeze EM by: bank | committed
+        freeze EM by: cy | committed
+        unfreeze EM by: bank | committed | frozen: EM
         unfreeze EM by: bank | no-such-order
         unfreeze GB by: bank | not-frozen
-        freeze EM by: bank | final
-        unfreeze EM by: bank | final | frozen: EM
-        unfreeze EM | final | frozen: none
+        freeze EM by: bank | committed
+        unfreeze EM by: bank | committed | frozen: EM
+        unfreeze EM | committed | frozen: none
         unfreeze EM | not-frozen
     """,
     "pledge": f"""{MARK}
-        pledge EM {PLEDGE}, contract: x | final | interests: EM bank
+        pledge EM {PLEDGE}, contract: x | committed | interests: EM bank
         pledge EM {PLEDGE}, contract: x | already-recorded
         pledge EM {PLEDGE} | already-entered
-        discharge EM by: bank | final | interests: none
+        discharge EM by: bank | committed | interests: none
         pledge EM {PLEDGE}, contract: x | already-recorded
         pledge GB {PLEDGE}, contract: x | contract-ended
-        pledge EM {PLEDGE}, contract: y | final | interests: EM bank
-        pledge GB {PLEDGE}, contract: y | final | interests: EM bank, GB bank
+        pledge EM {PLEDGE}, contract: y | committed | interests: EM bank
+        pledge GB {PLEDGE}, contract: y | committed | interests: EM bank, GB bank
     """,
     "seize": f"""{MARK}
-        seize EM by: bank | final | interests: EM bank
+        seize EM by: bank | committed | interests: EM bank
         seize EM by: bank | already-entered
-        seize GB by: bank | final | interests: EM bank, GB bank
-        discharge EM by: bank | final | interests: GB bank
-        seize EM by: bank | final | interests: EM bank, GB bank
+        seize GB by: bank | committed | interests: EM bank, GB bank
+        discharge EM by: bank | committed | interests: GB bank
+        seize EM by: bank | committed | interests: EM bank, GB bank
         assign EM from: ann, to: bob | seized
     """,
     "seize: after a new filing": f"""{MARK}
-        seize GB by: bank | final
-        challenge GB by: bob, ground: invalidity | final
-        decide GB upheld: yes | final
+        seize GB by: bank | committed
+        challenge GB by: bob, ground: invalidity | committed
+        decide GB upheld: yes | committed
         seize GB by: bank | life-cycle
-        extend EM {TO_GB} | final | interests: none
-        seize GB by: bank | final | interests: GB bank
+        extend EM {TO_GB} | committed | interests: none
+        seize GB by: bank | committed | interests: GB bank
     """,
     "insolvency": f"""{MARK}
-        insolvency EM of: ann, administrator: cy | final | interests: EM cy
+        insolvency EM of: ann, administrator: cy | committed | interests: EM cy
         insolvency EM of: ann, administrator: cy | already-entered
-        insolvency GB of: ann, administrator: cy | final | interests: EM cy, GB cy
-        discharge EM by: cy | final | interests: GB cy
-        insolvency EM of: ann, administrator: cy | final | interests: EM cy, GB cy
+        insolvency GB of: ann, administrator: cy | committed | interests: EM cy, GB cy
+        discharge EM by: cy | committed | interests: GB cy
+        insolvency EM of: ann, administrator: cy | committed | interests: EM cy, GB cy
         assign EM from: ann, to: bob | insolvent
     """,
     "discharge": f"""{MARK}
-        pledge EM {PLEDGE}, contract: x | final
-        pledge GB {PLEDGE}, contract: x | final
-        discharge EM by: bank | final | interests: GB bank
+        pledge EM {PLEDGE}, contract: x | committed
+        pledge GB {PLEDGE}, contract: x | committed
+        discharge EM by: bank | committed | interests: GB bank
         discharge EM by: bank | no-such-interest
-        discharge GB by: bank | final | interests: none
-        pledge EM {PLEDGE} | final | interests: EM bank
+        discharge GB by: bank | committed | interests: none
+        pledge EM {PLEDGE} | committed | interests: EM bank
         discharge EM by: bank, contract: x | no-such-interest
-        discharge EM by: bank | final | interests: none
+        discharge EM by: bank | committed | interests: none
     """,
     "oppose": f"""{APPLICATION}
-        oppose EM by: bob | final | status: EM opposed, GB published
+        oppose EM by: bob | committed | status: EM opposed, GB published
         oppose EM by: bob | already-challenged
-        oppose GB by: bob | final | status: EM opposed, GB opposed
-        decide EM upheld: no | final | status: EM published, GB opposed
-        oppose EM by: bob | final | challenges: EM bob, GB bob
+        oppose GB by: bob | committed | status: EM opposed, GB opposed
+        decide EM upheld: no | committed | status: EM published, GB opposed
+        oppose EM by: bob | committed | challenges: EM bob, GB bob
         jump 1 year
-        decide EM upheld: no | final | status: EM registered, GB opposed
+        decide EM upheld: no | committed | status: EM registered, GB opposed
         oppose EM by: bob | window-closed
     """,
     "challenge": f"""{MARK}
-        challenge EM by: bob, ground: invalidity | final | challenges: EM bob
+        challenge EM by: bob, ground: invalidity | committed | challenges: EM bob
         challenge EM by: bob, ground: invalidity | already-challenged
-        challenge GB by: bob, ground: invalidity | final | challenges: EM bob, GB bob
-        decide EM upheld: no | final | challenges: GB bob
+        challenge GB by: bob, ground: invalidity | committed | challenges: EM bob, GB bob
+        decide EM upheld: no | committed | challenges: GB bob
         # The ledger does not know the cause of action, so res judicata is for the office to decide.
-        challenge EM by: bob, ground: invalidity | final | challenges: EM bob, GB bob
+        challenge EM by: bob, ground: invalidity | committed | challenges: EM bob, GB bob
     """,
     "challenge: after a new filing": f"""{APPLICATION}
-        challenge GB by: bob, ground: opposition | final
+        challenge GB by: bob, ground: opposition | committed
         challenge GB by: bob, ground: opposition | already-challenged
-        surrender GB | final | challenges: none
-        extend EM {TO_GB} | final | status: EM published, GB published; challenges: none
-        challenge GB by: bob, ground: opposition | final | challenges: GB bob
-        decide GB upheld: no | final | challenges: none
+        surrender GB | committed | challenges: none
+        extend EM {TO_GB} | committed | status: EM published, GB published; challenges: none
+        challenge GB by: bob, ground: opposition | committed | challenges: GB bob
+        decide GB upheld: no | committed | challenges: none
     """,
     "decide": f"""{MARK}
-        challenge GB by: bob, ground: invalidity | final
-        decide GB upheld: yes | final | status: EM registered, GB cancelled
+        challenge GB by: bob, ground: invalidity | committed
+        decide GB upheld: yes | committed | status: EM registered, GB cancelled
         decide GB upheld: yes | life-cycle
         decide EM upheld: yes | nothing-to-decide
         # There is no appeal. The nearest reversal is a new filing.
-        extend EM {TO_GB} | final
+        extend EM {TO_GB} | committed
         jump 1 year | | classes: EM 9 25, GB 9 25
         decide GB upheld: yes, challenge: challenge-1 | challenge-unknown
-        challenge GB by: bob, ground: invalidity | final
-        decide GB upheld: yes | final | status: EM registered, GB cancelled
+        challenge GB by: bob, ground: invalidity | committed
+        decide GB upheld: yes | committed | status: EM registered, GB cancelled
     """,
     "decide: title": f"""{MARK}
-        challenge EM by: bob, ground: title | final
-        decide EM upheld: yes, challenge: challenge-1 | final | owners: bob 1
+        challenge EM by: bob, ground: title | committed
+        decide EM upheld: yes, challenge: challenge-1 | committed | owners: bob 1
         decide EM upheld: yes, challenge: challenge-1 | challenge-unknown
-        assign EM from: bob, to: ann | final | owners: ann 1
+        assign EM from: bob, to: ann | committed | owners: ann 1
         decide EM upheld: yes, challenge: challenge-1 | challenge-unknown
     """,
     "decide: one class": f"""{MARK}
-        challenge GB by: bob, ground: invalidity, part_of: [25] | final
-        decide GB upheld: yes | final | classes: EM 9 25, GB 9
+        challenge GB by: bob, ground: invalidity, part_of: [25] | committed
+        decide GB upheld: yes | committed | classes: EM 9 25, GB 9
         decide GB upheld: yes | nothing-to-decide
-        surrender GB | final
-        extend EM {TO_GB} | final
+        surrender GB | committed
+        extend EM {TO_GB} | committed
         jump 1 year | | classes: EM 9 25, GB 9 25
-        challenge GB by: bob, ground: invalidity, part_of: [25] | final
-        decide GB upheld: yes | final | classes: EM 9 25, GB 9
+        challenge GB by: bob, ground: invalidity, part_of: [25] | committed
+        decide GB upheld: yes | committed | classes: EM 9 25, GB 9
     """,
     "decide: opposition": f"""{APPLICATION}
-        oppose GB by: bob, part_of: [25] | final
-        decide GB upheld: yes, challenge: oppose-1 | final | classes: EM 9 25, GB 9
+        oppose GB by: bob, part_of: [25] | committed
+        decide GB upheld: yes, challenge: oppose-1 | committed | classes: EM 9 25, GB 9
         decide GB upheld: yes, challenge: oppose-1 | challenge-unknown
-        oppose GB by: bob | final
+        oppose GB by: bob | committed
         decide GB upheld: yes, challenge: oppose-1 | challenge-unknown
     """,
     "use": f"""{MARK}
-        use EM | final | uses: EM 2027
-        use EM | final | uses: EM 2027, EM 2027
-        use GB | final | uses: EM 2027, EM 2027, GB 2027
+        use EM | committed | uses: EM 2027
+        use EM | committed | uses: EM 2027, EM 2027
+        use GB | committed | uses: EM 2027, EM 2027, GB 2027
         # Use has no reversal. The nearest is five years without it.
         jump 6 years
-        use EM | final
+        use EM | committed
         jump 1 year
-        challenge EM by: bob, ground: non-use | final
+        challenge EM by: bob, ground: non-use | committed
         decide EM upheld: yes | use-on-record
-        challenge GB by: bob, ground: non-use | final
-        decide GB upheld: yes | final | status: EM registered, GB cancelled
+        challenge GB by: bob, ground: non-use | committed
+        decide GB upheld: yes | committed | status: EM registered, GB cancelled
         use GB | life-cycle
     """,
     "hand-over": f"""{MARK}
-        certify EM goods: batch, from: ann, to: bob | final | goods: bob
+        certify EM goods: batch, from: ann, to: bob | committed | goods: bob
         certify EM goods: batch, from: ann, to: bob | not-holder
         certify GB goods: batch, from: ann, to: bob | not-holder
-        certify EM goods: batch, from: bob, to: ann | final | goods: ann
-        certify EM goods: batch, from: ann, to: bob | final | goods: bob; owners: ann 1
+        certify EM goods: batch, from: bob, to: ann | committed | goods: ann
+        certify EM goods: batch, from: ann, to: bob | committed | goods: bob; owners: ann 1
     """,
     "deposit": f"""{MARK}
-        deposit EM {DEPOSIT} | final | deposits: EM 2027
+        deposit EM {DEPOSIT} | committed | deposits: EM 2027
         jump 1 year
-        deposit EM {DEPOSIT} | final | deposits: EM 2027, EM 2028
-        deposit GB {DEPOSIT} | final | deposits: EM 2027, EM 2028, GB 2028
-        erase EM contents_of: deposit-1 | final | deposits: EM 2028, GB 2028
-        deposit EM {DEPOSIT} | final | deposits: EM 2028, EM 2028, GB 2028
+        deposit EM {DEPOSIT} | committed | deposits: EM 2027, EM 2028
+        deposit GB {DEPOSIT} | committed | deposits: EM 2027, EM 2028, GB 2028
+        erase EM contents_of: deposit-1 | committed | deposits: EM 2028, GB 2028
+        deposit EM {DEPOSIT} | committed | deposits: EM 2028, EM 2028, GB 2028
     """,
     "hand-out": f"""{MARK}
-        deposit EM by: ann, text: A drawing., code: sesame | final | holders: EM
-        hand-out EM | final | holders: EM, GB
-        hand-out EM | final | holders: EM, GB
+        deposit EM by: ann, text: A drawing., code: sesame | committed | holders: EM
+        hand-out EM | committed | holders: EM, GB
+        hand-out EM | committed | holders: EM, GB
         hand-out GB | not-depositor
-        erase EM contents_of: deposit-1 | final | deposits: none
+        erase EM contents_of: deposit-1 | committed | deposits: none
         hand-out EM | erased
     """,
     "publish": f"""{MARK}
-        deposit EM {DEPOSIT} | final
-        publish EM contents_of: deposit-1, by: ann | final | published: 2027
+        deposit EM {DEPOSIT} | committed
+        publish EM contents_of: deposit-1, by: ann | committed | published: 2027
         jump 1 year
-        publish EM contents_of: deposit-1, by: ann | final | published: 2027
+        publish EM contents_of: deposit-1, by: ann | committed | published: 2027
         publish GB contents_of: deposit-1, by: ann | not-depositor
         # A publication has no reversal. The nearest is erasure.
-        erase EM contents_of: deposit-1 | final | deposits: none
+        erase EM contents_of: deposit-1 | committed | deposits: none
         publish EM contents_of: deposit-1, by: ann | erased
     """,
     "erase": f"""{MARK}
-        deposit EM {DEPOSIT} | final
-        erase EM contents_of: deposit-1 | final | deposits: none
+        deposit EM {DEPOSIT} | committed
+        erase EM contents_of: deposit-1 | committed | deposits: none
         erase EM contents_of: deposit-1 | erased
         erase GB contents_of: deposit-1 | erased
         # An erasure has no reversal. The nearest is a new deposit.
-        deposit EM {DEPOSIT} | final | deposits: EM 2027
+        deposit EM {DEPOSIT} | committed | deposits: EM 2027
         erase EM contents_of: deposit-1 | erased
-        erase EM contents_of: deposit-2 | final | deposits: none
+        erase EM contents_of: deposit-2 | committed | deposits: none
     """,
     "death": """
-        register DE kind: work, owner: ann | final
-        death DE | final | expiry: DE 2096-12
+        register DE kind: work, owner: ann | committed
+        death DE | committed | expiry: DE 2096-12
         jump 1 year
         death DE | no-term-to-start
         # A death has no reversal, and a remark does not reopen the term.
-        correct DE grounds: the author lives | final | expiry: DE 2096-12
+        correct DE grounds: the author lives | committed | expiry: DE 2096-12
         death DE | no-term-to-start
     """,
 }
@@ -529,7 +529,7 @@ class Row:
         return f"  - {{id: {self.id}, {self.verb}: {{{right}at_office: {self.office}, {self.details}}}}}\n"
 
     def format_expectation(self):
-        if self.outcome == "final":
+        if self.outcome == "committed":
             outcome = STEP_OUTCOMES.get(self.verb, "committed")
         else:
             outcome = f"refused, because: {self.outcome}"
@@ -611,7 +611,7 @@ class Story(StandaloneRegisters):
 
         state = {}
         for row in rows:
-            is_refusal = row.outcome not in {"final", ""}
+            is_refusal = row.outcome not in {"committed", ""}
             expected = {**(state if is_refusal else row.state), "outcome": row.outcome}
             outcome = self.execute_row(row)
             state = {**describe_state(self.registers, self.today), "outcome": outcome}
@@ -628,7 +628,7 @@ class Story(StandaloneRegisters):
         if row.verb == "jump":
             return ""
         _, receipt = self.executed_entries[index]
-        return receipt.reason or "final"
+        return receipt.reason or "committed"
 
 
 def test_every_act_has_a_story():

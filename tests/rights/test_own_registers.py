@@ -104,7 +104,11 @@ def test_half_a_mark_passes_once_although_two_offices_are_asked_twice():
 
     run = run_story(steps, "registers: separate")
 
-    assert [run.requests.get_step_outcome(f"sale-{number}") for number in range(3)] == ["final", "final", "repeated"]
+    assert [run.requests.get_step_outcome(f"sale-{number}") for number in range(3)] == [
+        "committed",
+        "committed",
+        "repeated",
+    ]
     assert set(list_owners_in_law(run).values()) == {"Ann Bob"}
 
 
@@ -226,7 +230,7 @@ def test_the_seller_can_pledge_where_it_is_still_on_the_register():
     effects = {}
     for office in ("JP", "DE"):
         run = run_story([sell("GB", "Ann", "Bob"), pledge.replace("OFFICE", office)], "registers: separate")
-        assert run.requests.get_step_outcome("pledge") == "final"
+        assert run.requests.get_step_outcome("pledge") == "committed"
         effects |= list_effects(run, "pledge")
 
     assert effects == {"JP": "yes", "DE": "no"}  # in Germany the contract had passed the title

@@ -73,7 +73,7 @@ def test_an_untracked_division_may_decide_an_inherited_challenge(upheld):
     entries = [event for event in execute_story(scenario) if type(event) is EntryExecuted]
     for entry in entries:
         checker.observe(0, entry)
-    assert (entries[-1].right, entries[-1].outcome) == ("m/2", "final")
+    assert (entries[-1].right, entries[-1].outcome) == ("m/2", "committed")
     assert checker.tally.first_violation is None
 
 

@@ -390,7 +390,7 @@ def test_an_international_registration_that_was_given_up_does_not_return_with_a_
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("months", "outcome"), [(125, "final"), (127, "life-cycle")])
+@pytest.mark.parametrize(("months", "outcome"), [(125, "committed"), (127, "life-cycle")])
 def test_an_opposition_gives_no_more_time_to_renew(months, outcome):
     holds([filed(), attack("opposition"), f"jump: {months} months", f"{act('renew')} => {outcome}"])
 
@@ -422,7 +422,7 @@ def test_a_designation_that_ran_out_on_the_day_of_its_basic_mark_cannot_be_trans
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("lost_first", "outcome"), [(True, "nothing-to-transform"), (False, "final")])
+@pytest.mark.parametrize(("lost_first", "outcome"), [(True, "nothing-to-transform"), (False, "committed")])
 def test_only_a_class_that_was_designated_can_be_transformed(lost_first, outcome):
     steps = [act("extend", "to: [EM]"), "jump: 1 day", act("surrender", "part_of: [9]")][:: -1 if lost_first else 1]
     national = filed("EM", "n", classes="[9]").replace("words:", "transforms: m, words:")

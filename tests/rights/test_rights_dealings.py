@@ -288,10 +288,10 @@ class TestCorrectionsAndOrders:
         harness.must("RU", Freeze("mark", "a court", "interim order"))
         assert harness.view().frozen_at == ("RU",)
         assert harness.refused("EM", sale("aurora", "borealis")) == "frozen"
-        assert harness.must("EM", licence("aurora", "daintree", ("EM",))).outcome == "final"
-        assert harness.must("RU", Renew("mark")).outcome == "final"
+        assert harness.must("EM", licence("aurora", "daintree", ("EM",))).outcome == "committed"
+        assert harness.must("RU", Renew("mark")).outcome == "committed"
         harness.must("RU", Unfreeze("mark", "a court", "order lifted"))
-        assert harness.must("EM", sale("aurora", "borealis")).outcome == "final"
+        assert harness.must("EM", sale("aurora", "borealis")).outcome == "committed"
 
     def test_an_order_at_a_register_where_the_right_has_ended_stops_nothing(self):
         harness = RightsHarness(profile("EM"), profile("RU", renewable=False, term=Term(years=1)))
@@ -300,7 +300,7 @@ class TestCorrectionsAndOrders:
         harness.must("RU", Freeze("mark", "a court", ""))
         harness.today = date(2027, 1, 1)
         assert harness.status("RU") == "expired"
-        assert harness.must("EM", sale("aurora", "borealis")).outcome == "final"
+        assert harness.must("EM", sale("aurora", "borealis")).outcome == "committed"
 
 
 class TestPriorityAndNumbers:
@@ -308,31 +308,31 @@ class TestPriorityAndNumbers:
         harness = RightsHarness()
         harness.file(right="first")
         harness.today = date(2026, 7, 1)
-        assert harness.do("RU", filing(priority="first")).outcome == "final"
+        assert harness.do("RU", filing(priority="first")).outcome == "committed"
 
     def test_a_patent_has_twelve_months(self):
         harness = RightsHarness()
         harness.file(right="first", kind="patent")
         harness.today = date(2027, 1, 1)
-        assert harness.do("RU", filing(kind="patent", priority="first")).outcome == "final"
+        assert harness.do("RU", filing(kind="patent", priority="first")).outcome == "committed"
 
     def test_the_successor_of_the_applicant_may_claim(self):
         harness = RightsHarness()
         harness.file(right="first")
         harness.must("EM", sale("aurora", "borealis", right="first"))
-        assert harness.do("RU", filing(owner="borealis", priority="first")).outcome == "final"
+        assert harness.do("RU", filing(owner="borealis", priority="first")).outcome == "committed"
 
     def test_a_number_is_free_at_another_office_and_for_another_kind(self):
         harness = RightsHarness()
         harness.file(number="1")
         assert harness.do("EM", filing("other", number="1")).reason == "number-taken"
-        assert harness.do("RU", filing("other", number="1")).outcome == "final"
-        assert harness.do("EM", filing("third", kind="design", number="1")).outcome == "final"
+        assert harness.do("RU", filing("other", number="1")).outcome == "committed"
+        assert harness.do("EM", filing("third", kind="design", number="1")).outcome == "committed"
 
     def test_a_refused_filing_does_not_take_the_number(self):
         harness = RightsHarness()
         harness.do("EM", filing(number="1", classes=(99,)))
-        assert harness.do("EM", filing(number="1")).outcome == "final"
+        assert harness.do("EM", filing(number="1")).outcome == "committed"
 
 
 def test_shares_stay_exact_through_many_sales():

@@ -227,7 +227,7 @@ def test_a_request_is_refused_and_the_checker_notices_if_it_is_not(reason):
     events = []
     for event in execute_story(scenario):
         if isinstance(event, EntryExecuted) and event.reason == reason:
-            events.append(replace(event, outcome="final", reason="", changed=(event.signer,)))
+            events.append(replace(event, outcome="committed", reason="", changed=(event.signer,)))
             break
         events.append(event)
 

@@ -28,7 +28,7 @@ def enter(action, days_before, edition=EDITION_2027_04):
 def test_processing_of_any_length_is_accepted_and_does_not_backdate_the_entry():
     receipt = enter(SALE, 300)
 
-    assert (receipt.outcome, receipt.effective_on) == ("final", None)
+    assert (receipt.outcome, receipt.effective_on) == ("committed", None)
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ SEEDS = range(12)
 @pytest.mark.parametrize("seed", [12, 34, 46])
 def test_an_extension_that_is_accepted_after_its_term_is_expired_at_once(seed):
     _, seen = play(seed)
-    assert seen["answer", "final"]
+    assert seen["answer", "committed"]
 
 
 @pytest.mark.slow
@@ -60,7 +60,7 @@ def test_the_drawn_entries_reach_every_verb_both_ways():
         for key, count in play(seed)[1].items():
             seen[key] = seen.get(key, 0) + count
     for verb in FIRST_VERBS:
-        assert seen.get((verb, "final"), 0) + seen.get((verb, "pending"), 0) >= 5, verb
+        assert seen.get((verb, "committed"), 0) + seen.get((verb, "pending"), 0) >= 5, verb
         assert seen.get((verb, "refused"), 0) >= 5, verb
 
 

@@ -32,9 +32,9 @@ class TestTheCableCutStory:
         first = harness.do("EM", sale("aurora", "borealis"))
         second = harness.do("AU", sale("aurora", "carpathia"))
         third = harness.do("AU", licence("borealis", "daintree", ("AU",), exclusive=True, term=(5, 0, 0)))
-        assert (first.outcome, first.owners) == ("final", (("borealis", 1, 1),))
+        assert (first.outcome, first.owners) == ("committed", (("borealis", 1, 1),))
         assert (second.outcome, second.reason, second.owners) == ("refused", "not-owner", (("borealis", 1, 1),))
-        assert (third.outcome, third.changed_registers) == ("final", ("AU",))
+        assert (third.outcome, third.changed_registers) == ("committed", ("AU",))
         view = harness.view()
         assert view.owners == (("borealis", 1, 1),)
         assert view.licensees == ("daintree",)
@@ -114,7 +114,7 @@ class TestEachOfficeWritesOnlyItsOwnRegister:
         harness.must("RU", Surrender("mark", "aurora"))
         assert harness.view().statuses == (("EM", "published"), ("RU", "surrendered"), ("AU", "registered"))
         assert harness.do("RU", sale("aurora", "borealis")).reason == "life-cycle"
-        assert harness.do("AU", sale("aurora", "borealis")).outcome == "final"
+        assert harness.do("AU", sale("aurora", "borealis")).outcome == "committed"
 
     def test_all_owners_together_surrender_what_one_alone_cannot(self):
         harness = extended()
@@ -130,7 +130,7 @@ class TestExactlyOnce:
         first = harness.submit(entry)[0]
         root = harness.registers.root
         again = harness.submit(entry)[0]
-        assert (first.outcome, again.outcome, again.changed_registers) == ("final", "repeated", ())
+        assert (first.outcome, again.outcome, again.changed_registers) == ("committed", "repeated", ())
         assert again.status_after == "published"
         assert harness.registers.root == root
         assert len(harness.view().history) == 1
@@ -138,7 +138,7 @@ class TestExactlyOnce:
     def test_an_entry_twice_in_one_block_counts_once(self):
         harness = RightsHarness()
         entry = harness.entry("EM", filing())
-        assert [receipt.outcome for receipt in harness.submit(entry, entry)] == ["final", "repeated"]
+        assert [receipt.outcome for receipt in harness.submit(entry, entry)] == ["committed", "repeated"]
 
     def test_a_refused_entry_stays_refused_when_it_comes_again(self):
         harness = RightsHarness()
@@ -153,7 +153,7 @@ class TestExactlyOnce:
         other = harness.entry("EM", filing(), number=5)
         assert harness.submit(other)[0].reason == "number-used"
         assert harness.submit(other)[0].outcome == "repeated"
-        assert harness.submit(harness.entry("AU", filing(), number=5))[0].outcome == "final"
+        assert harness.submit(harness.entry("AU", filing(), number=5))[0].outcome == "committed"
 
     def test_bytes_that_are_nothing_never_raise(self):
         harness = RightsHarness()
@@ -370,7 +370,7 @@ def test_use_case_7_one_mark_has_each_office_its_own_status():
 def test_use_case_1_every_office_files_and_reads_the_same():
     harness = RightsHarness(*(profile(office) for office in ("EM", "MT", "EE", "LT", "IT", "PL")))
     receipts = [harness.do(office, filing(f"mark-{office}")) for office in harness.profiles]
-    assert [receipt.outcome for receipt in receipts] == ["final"] * 6
+    assert [receipt.outcome for receipt in receipts] == ["committed"] * 6
     assert [receipt.changed_registers for receipt in receipts] == [(office,) for office in harness.profiles]
 
 

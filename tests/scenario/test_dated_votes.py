@@ -148,7 +148,7 @@ def test_the_filing_of_an_outdated_office_is_confirmed_on_the_day_of_its_upgrade
     upgrade = "at: 2026-07-01 10:00, upgrade: {office: DE, version: schema 2}"
     text = write(MOTION, ALL_YES, f"at: 2026-04-01 10:00, {FILING}", upgrade)
 
-    assert list_outcomes(text)["filing"] == "final 2026-07-01"
+    assert list_outcomes(text)["filing"] == "committed 2026-07-01"
 
 
 @pytest.mark.slow
@@ -178,9 +178,9 @@ def test_an_office_that_is_admitted_at_the_deadline_files_on_that_day(model):
     )
 
     assert list_outcomes(text) == {
-        "motion": "final 2026-03-02",
+        "motion": "committed 2026-03-02",
         "vote": "adopted 2026-06-03",
-        "filing": "final 2026-06-03",
+        "filing": "committed 2026-06-03",
         "late": "too-late 2026-06-10",
     }
     assert str(load(text).clock.windows[-1].begins.date()) == "2026-06-10"

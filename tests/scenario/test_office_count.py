@@ -41,7 +41,7 @@ def test_a_numbered_office_files_and_may_lie():
     load = {"register": {"kind": "patent"}, "rate": "2 / s", "at_offices": ["A0"], "until": "2 s"}
     fault = {"at": "1 s", "byzantine": {"office": "A1", "behaviour": "silent"}}
     result = ipchain.run({"offices": 15, "duration": "8 s", "consensus": "pbft", "load": [load], "faults": [fault]})
-    assert set(result.requests["outcome"]) == {"final"}
+    assert set(result.requests["outcome"]) == {"committed"}
     assert "does-not-hold" not in result.expectations["verdict"]
 
 

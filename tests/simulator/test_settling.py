@@ -55,8 +55,8 @@ def build_trace(entries_per_second):
     for number, moment in enumerate(moments):
         entry = EntryExecuted(
             office="QM", height=number, index=0, entry=f"e{number}", body=b"", signature=b"", signer="QM",
-            reference=f"r{number}", verb="register", right="", kind="", outcome="final", reason="", status_before="",
-            status_after="", owners=(), changed=(),
+            reference=f"r{number}", verb="register", right="", kind="", outcome="committed", reason="",
+            status_before="", status_after="", owners=(), changed=(),
         )  # fmt: skip
         trace.record(moment, entry)
     return trace

@@ -9,7 +9,7 @@ from ipchain.ledger.transaction import Transaction, decode_transaction
 from ipchain.rights.actions import IMPORT, Action, Deposit, Holding, Import, Use, decode_action
 from ipchain.rights.confidential_action import decode_confidential_action
 
-EFFECTIVE_OUTCOMES: Final = frozenset(("final", "pending"))
+EFFECTIVE_OUTCOMES: Final = frozenset(("committed", "pending"))
 """Outcomes of an entry that changed the register. A refused or repeated entry changed nothing."""
 
 POSITION_SHIFT: Final = 24

@@ -65,7 +65,7 @@ _Judge = Callable[[], Ruling | AcceptedWithoutRight]
 class JudgedOutcome(Struct, frozen=True):
     """The outcome of a request.
 
-    `status` is `final`, `pending` or `refused`; `reason` codes a refusal or a failed claim.
+    `status` is `committed`, `pending` or `refused`; `reason` codes a refusal or a failed claim.
 
     A recorded assignment also has the resulting `owners`, because it may transfer the whole right or split off a part.
     """
@@ -211,7 +211,7 @@ class PropagationEffects:
         self._ledger_dates[ledger] = today
 
         right_before = self._reference.right(RightId(event.right))
-        is_final = event.outcome == "final"
+        is_final = event.outcome == "committed"
         if event.verb == "register" and is_final and right_before is not None:
             self._ambiguous_ids.add(event.right)
             return
@@ -237,7 +237,7 @@ class PropagationEffects:
         self._reference.begin_day(self._ledger_dates[ledger])
         position = _build_position(taken.height, taken.entry, taken.to_office)
         judge = partial(self._judge_packet, right_id, reference, sent, position)
-        outcome = JudgedOutcome("refused" if taken.reason else "final", taken.reason)
+        outcome = JudgedOutcome("refused" if taken.reason else "committed", taken.reason)
         self._compare(now, ledger, reference, taken.to_office, outcome, judge, [right_id])
 
     def _check_refused_move(self, now: Micros, step: Step, reason: str) -> None:
@@ -384,7 +384,7 @@ def _build_outcome(ruling: Ruling | AcceptedWithoutRight, compared_with: JudgedO
     if isinstance(ruling, Refused):
         return JudgedOutcome("refused", ruling.reason)
     if isinstance(ruling, AcceptedWithoutRight):
-        return JudgedOutcome("final")
+        return JudgedOutcome("committed")
     return JudgedOutcome(
         ruling.outcome, ruling.reason, ruling.right.title.list_owners() if compared_with.owners else ()
     )

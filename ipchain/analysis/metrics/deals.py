@@ -78,7 +78,7 @@ class DealTracker:
 
 
 def _classify_ending(outcomes: list[str]) -> Ending:
-    final_count = outcomes.count("final") + outcomes.count("repeated")
+    final_count = outcomes.count("committed") + outcomes.count("repeated")
     if final_count and "refused" in outcomes:
         return "half-done"
     if "" in outcomes:

@@ -126,7 +126,7 @@ def find_licence_conflicts(
             requests.setdefault((event.height, event.index), request)
         elif isinstance(action, EndLicence | Extend) and not event.reason:
             requests.setdefault((event.height, event.index), _Ending(event.register, action))
-        elif isinstance(action, Import) and event.outcome == "final":
+        elif isinstance(action, Import) and event.outcome == "committed":
             holdings |= {holding.right: (event.signer, holding) for holding in action.holdings if holding.licences}
 
     imported: list[Asked] = []

@@ -41,7 +41,7 @@ def _find_first_entry_day(target: Target, group: RequestGroup, law: LawAtEnd) ->
     for request in (*group.acts, *group.recordals):
         is_on_other_ledger = request.step is not None and request.step.ledger in other_ledgers
         is_about_right = request.right.partition("/")[0] == family
-        if request.outcome == "final" and request.entered_on and is_about_right and not is_on_other_ledger:
+        if request.outcome == "committed" and request.entered_on and is_about_right and not is_on_other_ledger:
             days.append(request.entered_on)
     return min(days, default=None)
 

@@ -79,7 +79,7 @@ def list_priority_claims(
         if submitted_on is None or day is None:
             continue
         action = parsed.action
-        if isinstance(action, Import) and event.outcome == "final" and event.office == event.signer:
+        if isinstance(action, Import) and event.outcome == "committed" and event.office == event.signer:
             filings |= {
                 holding.right: (_KINDS[holding.kind], date.fromordinal(holding.filed_on))
                 for holding in action.holdings
@@ -89,7 +89,7 @@ def list_priority_claims(
             continue
 
         law = laws.get(event.signer)
-        if event.outcome == "final":
+        if event.outcome == "committed":
             filings.setdefault(action.right, (_KINDS[action.kind], day))
         first_filing = filings.get(action.priority_of)
         if event.office != event.signer or first_filing is None or action.kind not in _KINDS:
@@ -100,7 +100,7 @@ def list_priority_claims(
         period = find_priority_period(first_kind, first_filed_on, _KINDS[action.kind], applicable_law)
         if not period or not period.last_day:
             continue
-        is_accepted = event.outcome == "final" and not event.reason
+        is_accepted = event.outcome == "committed" and not event.reason
         if not is_accepted and event.reason != _TOO_LATE:
             continue
         if law is not None and not law.knows(_KINDS[action.kind]):

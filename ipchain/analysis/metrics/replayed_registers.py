@@ -97,7 +97,7 @@ class RegisterReplay:
                     blank_rights.add(entry.right)
             if parsed.legal_date > latest_day:
                 day_advancing_entries.add(entry.entry)
-                if entry.outcome == "final":
+                if entry.outcome == "committed":
                     latest_day = max(latest_day, min(parsed.legal_date, self._dates.get_latest_day(entry.height)))
 
         if not wanted_rights:

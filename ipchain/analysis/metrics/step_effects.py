@@ -102,7 +102,7 @@ def _apply_recognitions(effects: _EffectsByStep, steps: Sequence[Step], get_outc
     A recognition that was entered takes precedence over one that was refused, for example as a duplicate.
     """
     recognitions = [step for step in steps if isinstance(step.act, Recognise) and step.id in effects]
-    recognitions.sort(key=lambda step: get_outcome(step.id) == "final")
+    recognitions.sort(key=lambda step: get_outcome(step.id) == "committed")
 
     for recognition in recognitions:
         assert isinstance(recognition.act, Recognise), recognition

@@ -219,7 +219,7 @@ class RequestJudge:
 
     def _list_offices_answering_later(self, request: Request) -> Sequence[OfficeId]:
         act = request.step.act if request.step else None
-        if not isinstance(act, Assign) or act.territory or request.outcome != "final":
+        if not isinstance(act, Assign) or act.territory or request.outcome != "committed":
             return ()
         if request.right.partition("/")[0] not in self._rights_with_late_answers:
             return ()
@@ -331,7 +331,7 @@ class RequestJudge:
         sales = defaultdict(list)
         for request in self._law.requests.values():
             act = request.step.act if request.step else None
-            if isinstance(act, Assign) and act.territory and request.outcome == "final":
+            if isinstance(act, Assign) and act.territory and request.outcome == "committed":
                 sales[request.right].append(request)
         return sales
 
@@ -378,7 +378,7 @@ def _was_declined(part: RegisterPart) -> bool:
 
 
 def _refuses_application(entry: EntryExecuted) -> bool:
-    if entry.verb not in {"refuse", "decide"} or entry.outcome != "final":
+    if entry.verb not in {"refuse", "decide"} or entry.outcome != "committed":
         return False
     was_pending = PHASE_BY_STATUS.get(entry.status_before) is Phase.PENDING
     return PHASE_BY_STATUS.get(entry.status_after) is Phase.ENDED and (entry.verb == "refuse" or was_pending)

@@ -162,7 +162,7 @@ def group_requests(requests: Mapping[str, Request]) -> list[RequestGroup]:
         elif group := groups_by_act.get(request.first_request or _find_recorded_act(request.step, assignments)):
             group.recordals.append(request)
             groups_by_act.setdefault(request.id, group)
-            if request.verb == "assign" and request.outcome == "final" and group.acts[0].outcome == "refused":
+            if request.verb == "assign" and request.outcome == "committed" and group.acts[0].outcome == "refused":
                 assignments.append(request)  # only another office has refused it, so a `record` can follow
     return groups + [RequestGroup([request], []) for request in requests.values() if not request.step]
 

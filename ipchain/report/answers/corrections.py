@@ -14,7 +14,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 def describe_correction_step(run: RunFacts, step: Step) -> Iterator[Sentence]:
     """Say what an accepted `correct` step changed, or that a later one has corrected this step's entry."""
-    if run.requests.get_step_outcome(step.id) != "final":
+    if run.requests.get_step_outcome(step.id) != "committed":
         return
     if step.verb == "correct" and isinstance(step.act, Simple) and not step.act.owner:
         yield answer_clause("line-remark-only")

@@ -46,7 +46,12 @@ def _describe_dealing(run: RunFacts, step: Step, mentioned: set[Sentence]) -> Se
     """Say when an office entered the dealing. None if the step is no entered dealing, or is `mentioned` already."""
     result = run.requests.step_results[step.id]
     act = run.names.act(step)
-    if not get_act_kind(step.verb).is_dealing or result.outcome != "final" or not result.decided_on or act in mentioned:
+    if (
+        not get_act_kind(step.verb).is_dealing
+        or result.outcome != "committed"
+        or not result.decided_on
+        or act in mentioned
+    ):
         return None
     return answer_clause(
         "confirmed-on", act=act, office=run.names.office(step.office), day=format_date(result.decided_on)

@@ -71,7 +71,7 @@ def describe_required_consents(run: RunFacts, step: Step) -> Iterator[Sentence]:
     if not consenting_parties or step.office not in run.all_profiles:
         return
     entered_on = run.requests.step_results[step.id].decided_on
-    if run.requests.get_step_outcome(step.id) != "final" or entered_on is None:
+    if run.requests.get_step_outcome(step.id) != "committed" or entered_on is None:
         return
     law = build_office_law(run.all_profiles[step.office].legal)
     acts = (step.verb, "exclusive_license") if getattr(step.act, "exclusive", False) else (step.verb,)
@@ -103,7 +103,7 @@ def _group_parties_by_role(right: Right, on: date) -> dict[str, set[PartyId]]:
 def describe_restoration(run: RunFacts, step: Step, *, only_priority: bool = False) -> Iterator[Sentence]:
     """Say that the step restored a right or a priority, with the provision and its time limit."""
     restored_on = run.requests.step_results[step.id].decided_on
-    if step.verb != "restore" or run.requests.get_step_outcome(step.id) != "final" or restored_on is None:
+    if step.verb != "restore" or run.requests.get_step_outcome(step.id) != "committed" or restored_on is None:
         return
     for office, grounds in find_grounds_by_office(run, step).items():
         is_priority = grounds.clause == clauses.RESTORATION_OF_PRIORITY
@@ -129,7 +129,7 @@ def explain_tolerated_conflict(run: RunFacts, step: Step) -> Iterator[Sentence]:
     right = run.law.state.rights.get(step.right)
     if (
         right is None
-        or run.requests.get_step_outcome(step.id) != "final"
+        or run.requests.get_step_outcome(step.id) != "committed"
         or not any(effect.conflicts for effect in effects)
     ):
         return

@@ -354,7 +354,7 @@ def explain_recordal_elsewhere(run: RunFacts, effect: EffectShown) -> Iterator[S
     """Say that an act lacks an office's recordal although another office has put it on the ledger."""
     lacks_recordal = effect.reason.endswith(("-without-entry", "-as-non-exclusive"))
     request = run.law.find_request_at(effect.act, effect.recorded_at)
-    is_entered = run.requests.get_step_or_entry_outcome(request.id if request else effect.act) == "final"
+    is_entered = run.requests.get_step_or_entry_outcome(request.id if request else effect.act) == "committed"
     if lacks_recordal and effect.recorded_at != effect.office and is_entered:
         offices = {"other": run.names.office(effect.recorded_at), "office": run.names.office(effect.office)}
         yield ground_clause("recorded-elsewhere", **offices)

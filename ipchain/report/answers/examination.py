@@ -92,7 +92,7 @@ def _ends_application(run: RunFacts, step: Step) -> bool:
     request = run.requests.by_id.get(step.id)
     if step.verb != "refuse" or request is None or request.entry is None:
         return False
-    return request.entry.outcome == "final" and has_ended(request.entry.status_after)
+    return request.entry.outcome == "committed" and has_ended(request.entry.status_after)
 
 
 def _needs_application(run: RunFacts, step: Step) -> bool:

@@ -208,7 +208,7 @@ def describe_registry_steps(run: RunFacts) -> Iterator[tuple[str, tuple[Sentence
         elif (
             isinstance(step.act, Recognise)
             and step.act.decision_of
-            and run.requests.get_step_outcome(step.id) == "final"
+            and run.requests.get_step_outcome(step.id) == "committed"
         ):
             yield step.id, (answer_clause("line-followed"), "done")
 

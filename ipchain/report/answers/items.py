@@ -271,7 +271,7 @@ def _is_kept_by_assignor(mark: Right, assigned_right: Right, assignment: Assign,
 
 def _find_recorded_assignments(run: RunFacts, items: ItemsShown) -> Iterator[Assign]:
     for step in run.requests.list_steps_on(items.right):
-        if run.requests.get_step_or_entry_outcome(step.id) == "final" and isinstance(step.act, Assign):
+        if run.requests.get_step_or_entry_outcome(step.id) == "committed" and isinstance(step.act, Assign):
             yield step.act
 
 

@@ -217,7 +217,7 @@ def _is_entered(run: RunFacts, effect: EffectShown) -> bool:
     pending_act = run.law.pending_dealings.get(effect.act)
     if pending_act is not None and not pending_act.refusal and effect.validity == "between-parties":
         return True
-    return run.law.get_contract_outcome(effect.act) == "final" and not effects.is_refused_at_office(run, effect)
+    return run.law.get_contract_outcome(effect.act) == "committed" and not effects.is_refused_at_office(run, effect)
 
 
 def _judge_assignees(

@@ -117,7 +117,7 @@ def add_licence_date(run: RunFacts, clause: Sentence, step_id: str) -> Sentence:
         run.law.get_contract_step_id(other.id)
         for other in run.requests.list_steps_on_any(right.id for right in family)
         if isinstance(other.act, License) and other.act.licensee == step.act.licensee
-        if run.requests.get_step_or_entry_outcome(other.id) == "final"
+        if run.requests.get_step_or_entry_outcome(other.id) == "committed"
     }
     day = step.act.signed or run.requests.step_results[step.id].decided_on
     if len(contract_ids) < 2 or day is None:

@@ -276,7 +276,7 @@ def describe_key_rotation(run: RunFacts, step: Step) -> TopicStatement | None:
     request = run.requests.by_id.get(step.id)
     if not isinstance(step.act, RotateKey) or request is None or request.entry is None:
         return None
-    if run.requests.get_step_outcome(step.id) != "final":
+    if run.requests.get_step_outcome(step.id) != "committed":
         return None
 
     role = step.act.role.value

@@ -37,7 +37,7 @@ def is_unsent(run: RunFacts, step: Step) -> bool:
     """Return whether this is an added step that never went to the ledger, because the first office made no entry."""
     if not follows_first_entry(step) or run.requests.step_results[step.id].due_us is not None:
         return False
-    return run.requests.get_step_outcome(step.repeats) != "final"
+    return run.requests.get_step_outcome(step.repeats) != "committed"
 
 
 def find_request_time(run: RunFacts, step: Step) -> Micros | None:
@@ -88,11 +88,11 @@ def summarise_added_steps(run: RunFacts, step: Step) -> tuple[Sentence, Tone] | 
         elif outcome == "repeated":
             results.append(_recordal_clause("repeated-at", offices=offices))
         else:
-            key = "recorded-at" if outcome == "final" else "refused-at"
+            key = "recorded-at" if outcome == "committed" else "refused-at"
             results.append(_recordal_clause(key, offices=offices, day=format_date(day)))
 
     key = "after-forwarding" if run.scenario.recordal == "forwarded" else "after-own-requests"
-    is_complete = all(outcome in {"final", "repeated"} for outcome, _ in offices_by_result)
+    is_complete = all(outcome in {"committed", "repeated"} for outcome, _ in offices_by_result)
     return _recordal_clause(key, results=join_clauses(results)), "done" if is_complete else "doubt"
 
 

@@ -49,7 +49,7 @@ _REASON_CODE: Final = re.compile(r"(?:(?<=: )|(?<=\uff1a))[a-z]+(?:-[a-z]+)*")
 """A code such as `not-owner` after a colon: an English colon and space, or a Chinese full-width colon."""
 _ALWAYS_RELEVANT_SETTINGS: Final = ("law", "dated_by", "model")
 """The settings that bear on any question."""
-_SUCCESS_OUTCOMES: Final = frozenset({"final", "jumped", "issued", "accepted", "upgraded", "restarted"})
+_SUCCESS_OUTCOMES: Final = frozenset({"committed", "jumped", "issued", "accepted", "upgraded", "restarted"})
 
 RowKind = Literal["setting", "step", "fault", "load"]
 _SwitchState = Literal["on", "off", "with"]

@@ -186,7 +186,7 @@ def _describe_ineffective_licences(
         offices.update(effect.office for effect in run.law.effects.get(step.id, ()) if effect.has_effect == "yes")
 
     for step, licence in licences:
-        if run.requests.get_step_or_entry_outcome(step.id) == "final":
+        if run.requests.get_step_or_entry_outcome(step.id) == "committed":
             yield from describe_ineffective_licence(run, step, effective_offices[licence.licensee, licence.exclusive])
 
 

@@ -158,7 +158,7 @@ def _describe_recognitions(run: RunFacts, step: Step) -> Iterator[Sentence]:
     recognising_offices = {
         later_step.office
         for later_step in run.requests.list_steps_referring_to(step.id)
-        if later_step.verb == "recognise" and run.requests.get_step_or_entry_outcome(later_step.id) == "final"
+        if later_step.verb == "recognise" and run.requests.get_step_or_entry_outcome(later_step.id) == "committed"
     }
     for effect in run.law.effects.get(step.id, ()) if recognising_offices else ():
         if effect.office in recognising_offices and effect.since:
@@ -207,7 +207,7 @@ def _describe_result(run: RunFacts, step: Step) -> tuple[Sentence, Tone]:
         return _describe_refusal(run, step), "refused"
     if result.outcome in ("rejected", "lapsed"):
         return answer_clause("line-ended", outcome=result.outcome, tags=Tag.FINISHED), "doubt"
-    if result.outcome not in ("final", "pending"):
+    if result.outcome not in ("committed", "pending"):
         return answer_clause("line-ended", outcome=result.outcome, tags=Tag.FINISHED), "done"
     if result.outcome == "pending" and step.verb in ("merge", "split"):
         return answer_clause("line-second-office"), "done"

@@ -76,7 +76,7 @@ def _list_facts_of_effect(run: RunFacts, effect: EffectShown) -> Iterator[UsedFa
         yield UsedFact(effect.office, restrict_to_kind(path, kind))
 
     is_entered_elsewhere = (
-        effect.recorded_at != effect.office and run.requests.get_step_or_entry_outcome(effect.act) == "final"
+        effect.recorded_at != effect.office and run.requests.get_step_or_entry_outcome(effect.act) == "committed"
     )
     lacks_recordal = effect.verb in {"assign", "license"} and effect.reason in REASONS_FOR_LACK_OF_RECORDAL
     if is_entered_elsewhere and lacks_recordal and _share_a_ledger(run, effect.office, effect.recorded_at):

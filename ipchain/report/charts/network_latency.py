@@ -40,7 +40,7 @@ _SHAPES: Final = {
 
 def classify_request(due_us: Micros, latency_us: Micros, outcome: RequestOutcome, limit: LatencyLimit | None) -> str:
     """Return the kind of a request's mark, which is its CSS class and its sentence in the legend."""
-    if outcome != "final":
+    if outcome != "committed":
         return "pending" if outcome == "open" else "refused"
     if limit is None or not limit.covers_all or due_us < limit.since_us:
         return "request"
@@ -160,7 +160,7 @@ def _label_slowest(
 ) -> Markup:
     """Label the slowest committed request, on a side where the label hides no other request."""
     requests = list(zip(points.latencies_us, points.due_us, points.outcomes, strict=True))
-    committed = [(latency_us, due_us) for latency_us, due_us, outcome in requests if outcome == "final"]
+    committed = [(latency_us, due_us) for latency_us, due_us, outcome in requests if outcome == "committed"]
     if not committed:
         return EMPTY
     for latency_us, due_us, _ in requests:

@@ -203,8 +203,8 @@ def _describe_step_result(
     elif step.reason_text:
         outcome = say("timeline.step", step=say(outcome_key), outcome=say.localize(step.reason_text))
     else:
-        outcome = "" if step.final_outcome == "final" else say(outcome_key)
-    if step.outcome != "final" or step.due_us is None or step.decided_us is None or step.requested_on:
+        outcome = "" if step.final_outcome == "committed" else say(outcome_key)
+    if step.outcome != "committed" or step.due_us is None or step.decided_us is None or step.requested_on:
         return outcome, tone
 
     latency_us = say.clock.measure(step.due_us, step.decided_us)

@@ -147,7 +147,7 @@ def _build_entry_row(
     entry: RightEntry, outcome: str, unverified_refusals: frozenset[str], say: SectionLocalizer
 ) -> Sequence[Content]:
     details = entry.details
-    is_withdrawal = entry.verb == "surrender" and entry.outcome == "final" and entry.after in _ENDS_OF_WITHDRAWALS
+    is_withdrawal = entry.verb == "surrender" and entry.outcome == "committed" and entry.after in _ENDS_OF_WITHDRAWALS
     action = say.sentences(
         say("did-withdraw-application") if is_withdrawal else describe_action(entry.verb, details, say),
         say("with-confidential", offices=say.offices(details.readers)) if details.readers else "",

@@ -66,7 +66,7 @@ APPEARANCES_BY_CODE: Final[Mapping[str, tuple[str, str, str]]] = {
 _UNCERTAIN_STATES: Final = frozenset(
     {"opposed", "pre-grant-challenge", "challenged", "post-grant-challenge", "in-grace"}
 )
-_PLAIN_SUCCESSES: Final = frozenset({"final", "jumped", "accepted", "issued"})
+_PLAIN_SUCCESSES: Final = frozenset({"committed", "jumped", "accepted", "issued"})
 _MAX_NAMED_OFFICES: Final = 4
 
 

@@ -40,7 +40,7 @@ def find_outcome_code(run: RunFacts, step: Step, line: Sentence) -> str:
     if overruling_codes := collect_arguments(line, "outcome_code"):
         return str(overruling_codes[0])
     if collect_tags(line) & (Tag.COMMITTED | Tag.NEW_STATE):
-        return "final"
+        return "committed"
     if is_unsent(run, step):
         return name_unsent_outcome(run.scenario)
     return run.requests.step_results[step.id].outcome or "undecided"

@@ -39,7 +39,7 @@ def list_resubmissions(run: RunFacts) -> Iterator[TimelineEvent]:
         detail = None
         if outcome == "refused":
             detail = describe_reason_code(entry.reason, entry.verb)
-        elif outcome == "final" and entry.entry in run.law.further_entries:
+        elif outcome == "committed" and entry.entry in run.law.further_entries:
             detail = say("further-recordal")
 
         result = say("line-refused", outcome=outcome, code=detail) if detail else say("outcome", outcome=outcome)

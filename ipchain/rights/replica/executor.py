@@ -158,7 +158,7 @@ class Executor:
 
         written_rights: Sequence[Right] = ()
         if ruling is None:
-            receipt = build_receipt(draft, parsed, "final", "", find_status(draft, parsed))
+            receipt = build_receipt(draft, parsed, "committed", "", find_status(draft, parsed))
         else:
             receipt, written_rights = enter_ruling(draft, parsed, office, ruling, reference)
         self._extend_root(draft, position, receipt, written_rights)
@@ -210,7 +210,7 @@ class Executor:
                 position.height,
                 position.index,
                 position.entry,
-                receipt.outcome,
+                "final" if receipt.outcome == "committed" else receipt.outcome,  # as stored roots cover it
                 receipt.reason,
                 draft.today.toordinal(),
                 [to_plain_values(right, self._list_encoder) for right in written_rights],

@@ -40,7 +40,7 @@ def enter_ruling(
     elif isinstance(ruling, AcceptedWithoutRight):
         written_rights = ruling.rights
         draft.put_rights(written_rights)
-        receipt = build_receipt(draft, parsed, "final", "", "", written_rights[:1], office)
+        receipt = build_receipt(draft, parsed, "committed", "", "", written_rights[:1], office)
     else:
         status_before = find_status(draft, parsed, office)
         states = [_find_state(draft, action.right, office) for action in ruling.slices]

@@ -17,7 +17,7 @@ def warn_of_blocked_steps(top: ParsedMapping, scenario: Scenario, report: Proble
 
     blocks = dict(assign_ids(top.blocks("steps"), "step"))
     for step in scenario.steps:
-        if step.after in uncommitted_ids and step.reaches in {"final", "known"} and step.id in blocks:
+        if step.after in uncommitted_ids and step.reaches in {"committed", "known"} and step.id in blocks:
             message = f"this step will never begin: it waits for '{step.after}', which is expected not to commit"
             advice = "Give it a time with 'at', or write 'reaches: submitted' to begin it once that step is submitted."
             report.add("W669", blocks[step.id].position, message, "", advice)

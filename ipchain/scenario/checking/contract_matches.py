@@ -53,7 +53,7 @@ class ContractMatch(Struct, frozen=True):
             )
 
         basis = f"contract '{self.contract}'" if self.contract else "equal terms"
-        results = {"final": f"a further recordal, at {self.office}", "refused": f"refused ({self.reason})"}
+        results = {"committed": f"a further recordal, at {self.office}", "refused": f"refused ({self.reason})"}
         return f"{subject} matches '{self.first_step}' ({basis}): {results.get(self.outcome, self.outcome)}."
 
 
@@ -84,7 +84,7 @@ def list_contract_matches(scenario: Scenario) -> list[ContractMatch]:
             continue
 
         key = (step.right.partition("/")[0], contract)
-        if receipt.outcome == "final":
+        if receipt.outcome == "committed":
             first_steps.setdefault(key, step.repeats or step.id)
         first_step = first_steps.get(key, step.id)
         if first_step != step.id and not step.repeats:
@@ -188,7 +188,7 @@ def _execute_steps(
         entry_count = len(ledger.executed_entries)
         ledger.execute_step(step if step.is_deposit else replace(step, confidential=None))
         for _, receipt in ledger.executed_entries[entry_count:]:
-            if receipt.outcome == "final" or is_forwarded_although_refused(step, receipt.reason, scenario):
+            if receipt.outcome == "committed" or is_forwarded_although_refused(step, receipt.reason, scenario):
                 forwarded_ids.add(step_id)
     return ledger, laws_by_step
 

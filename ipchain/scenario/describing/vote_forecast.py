@@ -303,7 +303,7 @@ class _Forecaster:
     def _start_followers(self, now_us: Micros, step: Step, *, is_final: bool) -> None:
         """Start the steps that wait for this step to be final, or else those that wait for another stage."""
         for follower in self._followers.get(step.id, ()):
-            if (follower.reaches == "final") == is_final:
+            if (follower.reaches == "committed") == is_final:
                 self._enqueue(now_us, follower)
 
     def _apply_step(self, due_us: Micros, step: Step) -> None:

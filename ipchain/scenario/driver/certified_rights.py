@@ -29,7 +29,7 @@ class CertifiedRights:
         if event.holdings:
             is_held.update(dict.fromkeys(event.rights or (event.right,), False))
             is_held.update({holding.right: True for holding in event.holdings if holding.office == event.office})
-        elif event.verb == "answer" and event.signer == event.office and event.outcome == "final":
+        elif event.verb == "answer" and event.signer == event.office and event.outcome == "committed":
             is_held[event.right] = True
 
     def note_goods(self, step: Step, right: str) -> None:

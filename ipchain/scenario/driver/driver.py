@@ -35,7 +35,7 @@ class ScenarioDriver:
         self._milestone_listener: Callable[[Micros, str, str], None] = lambda *_: None
 
     def _on_milestone(self, now: Micros, step: str, milestone: str) -> None:
-        if milestone != "final":  # the faults observe `StepDecided` themselves
+        if milestone != "committed":  # the faults observe `StepDecided` themselves
             self._faults.begin_after(now, step, milestone)
         self._milestone_listener(now, step, milestone)
 
@@ -95,7 +95,7 @@ class ScenarioDriver:
         """Start the steps and faults that wait for a step of another ledger."""
         if milestone in CROSS_LEDGER_STAGES or not self._clients.has_step(step):
             self._clients.start_dependents(now, step, milestone)
-            if milestone == "final":
+            if milestone == "committed":
                 self._clients.imports.begin_after_step(now, step)
                 self._faults.begin_after(now, step)
 

@@ -113,7 +113,7 @@ class ExtensionWaits:
     def _iter_awaited_steps(self, step: Step) -> Iterator[str]:
         """Yield the ids of the earlier steps in this step's chain whose result the chain waits for."""
         while step.after is not None:
-            if step.reaches in {"final", "known"}:
+            if step.reaches in {"committed", "known"}:
                 yield step.after
             step = self._steps[step.after]
 

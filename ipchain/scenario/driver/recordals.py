@@ -71,7 +71,7 @@ class RecordalRequests:
 
         Otherwise they would be entered on the day after the jump.
         """
-        if not isinstance(step.act, Jump) or step.after is None or step.reaches != "final":
+        if not isinstance(step.act, Jump) or step.after is None or step.reaches != "committed":
             return False
         if not self._open_repetitions.get(step.after):
             return False

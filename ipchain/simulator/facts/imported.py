@@ -26,7 +26,7 @@ class ImportedRights:
 
     def split_entry(self, event: EntryExecuted) -> list[EntryExecuted]:
         """Return one entry for each named right in this import; empty unless the import became final."""
-        if not self._named_rights or event.outcome != "final":
+        if not self._named_rights or event.outcome != "committed":
             return []
         if event.entry not in self._holdings_by_entry:
             self._holdings_by_entry[event.entry] = [

@@ -200,7 +200,7 @@ class CrossLedgerSteps:
         """Handle an entry as reported by the office that signed it."""
         if event.verb == "license":
             # A resubmitted copy has the same reference, and may be refused.
-            if event.outcome == "final" or event.reference not in self._licence_entries:
+            if event.outcome == "committed" or event.reference not in self._licence_entries:
                 self._licence_entries[event.reference] = event
         elif event.verb == "lock":
             if owner := self._find_lock_owner(event.reference):
@@ -281,11 +281,11 @@ class CrossLedgerSteps:
         outcome = distinct_answers.pop() if len(distinct_answers) == 1 else "partly"
         reason = crossing.refusal_reason if outcome == "refused" else ""
         if isinstance(step.act, Recognise | Move):
-            self._record(now, StepDecided(step.id, "refused" if reason else "final", reason, ()))
+            self._record(now, StepDecided(step.id, "refused" if reason else "committed", reason, ()))
         else:
             self._record(now, StepDecided(step.id, outcome, reason, tuple(sorted(crossing.answers.items()))))
         self._report_milestone(now, step.id, "accepted")
-        self._report_milestone(now, step.id, "final")
+        self._report_milestone(now, step.id, "committed")
 
 
 def _list_addressed_offices(step: Step) -> frozenset[OfficeId]:

@@ -324,7 +324,7 @@ class Ecosystem(ABC, Generic[World_co]):
         for world in self.worlds.values():
             world.driver.observe_foreign_milestone(now, step, milestone)
 
-        if milestone == "final" and step in self._awaited_records:
+        if milestone == "committed" and step in self._awaited_records:
             self._propagating_steps[step] = self._awaited_records[step]
             self.at(now, self._check_propagation)
 

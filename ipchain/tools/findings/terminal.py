@@ -5,7 +5,6 @@ from typing import Final
 
 import msgspec
 
-from ipchain.foundation.vocabulary import to_name
 from ipchain.report.document.blocks import Paragraph
 from ipchain.report.document.terminal import BLANK, count_columns, pad_right
 from ipchain.report.page.words import Localizer
@@ -90,7 +89,6 @@ def _describe_values(finding: Finding) -> Iterator[Paragraph]:
         for name, value in runs.values.items():
             fields = msgspec.json.decode(msgspec.json.encode(value)).items()
             definition = {key: "true" if setting is True else setting for key, setting in fields if key != "is"}
-            stated = to_name("way for a step to end", value.stated) if value.step else value.stated
-            yield Paragraph(f"{INDENT * 2}{name} = {stated}   {format_inline_yaml(definition)}", "faint")
+            yield Paragraph(f"{INDENT * 2}{name} = {value.stated}   {format_inline_yaml(definition)}", "faint")
     for name, ratio in finding.ratios.items():
         yield Paragraph(f"{INDENT}{name} = {ratio.stated}   {ratio.of} / {ratio.to}", "faint")

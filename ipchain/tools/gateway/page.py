@@ -172,7 +172,7 @@ def _build_entries_table(newest: Sequence[_EntryInBlock], say: SectionLocalizer)
         action = (
             describe_action(entry.act, details, of_rights) if entry.act in ALL_VERBS else say("other", act=entry.act)
         )
-        key, tone = classify_outcome("skipped" if entry.state == "pending" else entry.state)
+        key, tone = classify_outcome({"final": "committed", "pending": "skipped"}.get(entry.state, entry.state))
         reason = REGISTER_REASONS.get(entry.reason) or VOTE_REASONS.get(entry.reason)
         time = Block.from_reply(BlockInfo(block.header, ())).time
 

@@ -28,7 +28,7 @@ def decided(at, outcome="adopted", office="EM", motion="out", by="ballots"):
     return (at * SECOND, MotionDecided(office, 3, motion, outcome, at * SECOND, by == "ballots", by, 4))
 
 
-def step_decided(at, outcome="final", reason="", name="out"):
+def step_decided(at, outcome="committed", reason="", name="out"):
     return (at * SECOND, StepDecided(name, outcome, reason))
 
 

@@ -16,7 +16,7 @@ REPLACED = KeyRotation("EM", "event", OLD, NEW, b"", b"", b"")
 REVOKED = KeyRevocation("EM", "event", OLD, None, b"", ())
 
 
-def entered(key=None, height=2, outcome="final", reason="", office="AU", signer="EM"):
+def entered(key=None, height=2, outcome="committed", reason="", office="AU", signer="EM"):
     """An entry of EM, executed at AU: under its first key, or under the one that it names."""
     event = executed(filing(), AURORA, office=office, signer=signer, height=height, outcome=outcome)
     said = (signer, height, 739_000, "step", "register", b"")
@@ -24,7 +24,7 @@ def entered(key=None, height=2, outcome="final", reason="", office="AU", signer=
     return replace(event, body=encode(body), reason=reason)
 
 
-def change(act, height=2, outcome="final", office="AU"):
+def change(act, height=2, outcome="committed", office="AU"):
     kind, payload = encode_key_act(act)
     event = executed(filing(), (), office=office, signer="RU", height=height, outcome=outcome, kind="key")
     return replace(event, verb=kind, body=encode(Transaction("RU", 1, 739_000, "change", kind, payload)))

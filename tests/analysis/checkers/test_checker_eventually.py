@@ -114,7 +114,7 @@ class TestSameLedger:
 
 
 class TestEntry:
-    def entry(self, at, outcome="final"):
+    def entry(self, at, outcome="committed"):
         act = executed(filing(), AURORA, height=2, reference="sale", outcome=outcome)
         return [*FIRST, *step("sale", 140, None), (at * SECOND, act), *blocks((150, "EM", 2), (150, "RU", 2))]
 

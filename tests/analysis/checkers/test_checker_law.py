@@ -112,10 +112,10 @@ def of_deal(ending, *outcomes, why="completed"):
 
 class TestDeal:
     CASES = (
-        ("completed", ("final", "final")),
+        ("completed", ("committed", "committed")),
         ("failed", ("refused", "refused")),
-        ("half-done", ("final", "refused")),
-        ("half-done", ("refused", "final", "")),
+        ("half-done", ("committed", "refused")),
+        ("half-done", ("refused", "committed", "")),
     )
 
     @pytest.mark.parametrize(("ending", "outcomes"), CASES)
@@ -125,13 +125,13 @@ class TestDeal:
             assert found.finding is (HOLDS if asked == ending else BROKEN)
 
     def test_it_tells_which_steps_are_final_and_why_others_are_not(self):
-        found = of_deal("half-done", "final", "refused")
+        found = of_deal("half-done", "committed", "refused")
         assert found.observed == "half-done: committed step-0; refused step-1 (frozen)"
 
     def test_a_deal_with_an_open_step_has_not_ended(self):
-        found = of_deal("completed", "final", "")
+        found = of_deal("completed", "committed", "")
         assert (found.finding, found.observed) == (BROKEN, wording("observed.observed:deal.open", steps="step-1"))
-        assert of_deal("completed", "final", "", why="interrupted").finding is UNTESTED
+        assert of_deal("completed", "committed", "", why="interrupted").finding is UNTESTED
 
     def test_a_deal_that_nobody_announced_is_no_test(self):
         checker = DealChecker(expectation("deal", DealEnds("other", "failed")))

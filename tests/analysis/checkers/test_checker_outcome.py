@@ -8,7 +8,7 @@ from tests.support.checkers.made_events import ended, fault, step, watch
 HOLDS, BROKEN, UNTESTED = Finding.HOLDS, Finding.DOES_NOT_HOLD, Finding.NOT_TESTED
 
 
-def judged(records, outcome="final", because="", *, end=600, why="completed", **when):
+def judged(records, outcome="committed", because="", *, end=600, why="completed", **when):
     expectation = Expectation("sale", "outcome", Outcome("sale", outcome, because), "must", "", "", "", 1, **when)
     checker = OutcomeChecker(expectation)
     watch(checker, [*records, ended(end, why)])

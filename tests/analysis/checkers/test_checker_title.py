@@ -119,7 +119,7 @@ def test_whatever_is_bought_and_sold_by_the_rules_holds(deals):
     for number, (seller, buyer, sixths) in enumerate(deals, 2):
         share = Fraction(sixths, 6)
         moved = transfer_share(title, seller, buyer, share) if seller != buyer else None
-        outcome = "refused" if moved is None else "final"
+        outcome = "refused" if moved is None else "committed"
         title = moved or title
         act = sale(seller, buyer, share=(share.numerator, share.denominator))
         events.append(executed(act, title.list_owners(), height=number, number=number, outcome=outcome))

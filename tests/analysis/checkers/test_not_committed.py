@@ -42,7 +42,7 @@ END = (60, RunEnded("completed"))
 
 def executed(reference):
     return EntryExecuted(
-        "GB", 1, 0, "e", b"", b"", "EM", reference, "register", "nova", "", "final", "", "", "", (), ()
+        "GB", 1, 0, "e", b"", b"", "EM", reference, "register", "nova", "", "committed", "", "", "", (), ()
     )
 
 
@@ -62,7 +62,7 @@ expect: [{{outcome: {{step: filing, is: not-committed}}{modifiers}}}]
 CASES = {
     "waits to the end": ("", [*CUT, END], HOLDS),
     "another step commits": ("", [*CUT, (20, executed("filing-2")), (20, executed("filing/EM/1")), END], HOLDS),
-    "committed": ("", [*CUT, (50, StepDecided("filing", "final", "")), END], FAILED),
+    "committed": ("", [*CUT, (50, StepDecided("filing", "committed", "")), END], FAILED),
     "refused": ("", [*CUT, (50, StepDecided("filing", "refused", "not-owner")), END], FAILED),
     "committed only at another office": ("", [*CUT, (50, executed("filing")), END], FAILED),
     "committed in a run that is cut short": ("", [*CUT, (20, executed("filing")), (30, RunEnded("budget"))], FAILED),

@@ -279,7 +279,7 @@ def commit(office, block, previous, height):
 def assign(office, height):
     owners = (("ben", 1, 1),)
     return EntryExecuted(
-        office, height, 0, "sale", b"", b"", "EM", "sale", "assign", "nova", "trade-mark", "final",
+        office, height, 0, "sale", b"", b"", "EM", "sale", "assign", "nova", "trade-mark", "committed",
         "", "", "", owners, (),
     )  # fmt: skip
 

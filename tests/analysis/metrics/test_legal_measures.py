@@ -26,7 +26,7 @@ def effect(office, answer, contract="2026-01-10", since=""):
     )  # fmt: skip
 
 
-def entry(action, *, on, office="CH", signer="CH", height=1, reference="r", outcome="final", reason=""):
+def entry(action, *, on, office="CH", signer="CH", height=1, reference="r", outcome="committed", reason=""):
     verb, payload = encode_action(action)
     body = encode(Transaction(signer, height, on.toordinal(), reference, verb, payload))
     return EntryExecuted(
@@ -87,12 +87,12 @@ class TestDeals:
     @pytest.mark.parametrize(
         ("outcomes", "ending"),
         [
-            (("final", "final"), "completed"),
+            (("committed", "committed"), "completed"),
             (("refused",), "failed"),
-            (("final", "refused"), "half-done"),
-            (("final", ""), "open"),
+            (("committed", "refused"), "half-done"),
+            (("committed", ""), "open"),
             (("refused", ""), "open"),
-            (("final", "refused", ""), "half-done"),
+            (("committed", "refused", ""), "half-done"),
         ],
     )
     def test_how_deals_end(self, outcomes, ending):
@@ -107,7 +107,7 @@ def conflicts(*asked):
     """Each: (reference, licence, reason of a refusal); one day apart."""
     records = []
     for day, (name, made, why) in enumerate(asked, 1):
-        outcome = "refused" if why else "final"
+        outcome = "refused" if why else "committed"
         on = date(2026, 1, day)
         records.append((day, entry(made, on=on, height=day, reference=name, outcome=outcome, reason=why)))
     return find_licence_conflicts(records)
@@ -153,8 +153,8 @@ def filing(right, earlier="", kind="trade-mark"):
 
 
 class TestPriority:
-    def claims(self, asked, taken_on, *, outcome="final", kind="trade-mark"):
-        late = "" if outcome == "final" else "priority-too-late"
+    def claims(self, asked, taken_on, *, outcome="committed", kind="trade-mark"):
+        late = "" if outcome == "committed" else "priority-too-late"
         return list_priority_claims(
             [
                 (1, entry(filing("first", kind=kind), on=date(2026, 1, 12), height=1)),

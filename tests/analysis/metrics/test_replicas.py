@@ -35,8 +35,8 @@ def run(*records, offices=OFFICES):
 
 def wrote(at, office, height, after="registered", before="", signer="EM", right="mark"):
     event = EntryExecuted(
-        office, height, 0, f"entry {height}", b"", b"", signer, "step", "register", right, "trade-mark", "final", "",
-        before, after, (), (signer,),
+        office, height, 0, f"entry {height}", b"", b"", signer, "step", "register", right, "trade-mark", "committed",
+        "", before, after, (), (signer,),
     )  # fmt: skip
     return (at, event)
 

@@ -167,8 +167,8 @@ def test_records_are_hashed_one_behind_the_other_however_many_wait(count):
 
 def test_a_journal_is_one_json_object_a_line_and_holds_everything():
     executed = EntryExecuted(
-        EM, 1, 0, "aa", b"\x00\xff", b"\x01" * 64, EM, "file-1", "register", "aurora", "trade-mark", "final", "", "",
-        "in-force", (("anna", 1, 2), ("boris", 1, 2)), (EM,),
+        EM, 1, 0, "aa", b"\x00\xff", b"\x01" * 64, EM, "file-1", "register", "aurora", "trade-mark", "committed", "",
+        "", "in-force", (("anna", 1, 2), ("boris", 1, 2)), (EM,),
     )  # fmt: skip
     lines = list(told(*STORY, (40, executed)).journal_lines())
     read = [json.loads(line) for line in lines]

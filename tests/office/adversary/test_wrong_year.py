@@ -69,7 +69,7 @@ def misdated(misdate):
 def states(result):
     """What the honest offices show at the end, and the dates that entries had on the ledger."""
     assert broken(result) == []
-    assert all(event.outcome == "final" for _, event in result.trace if type(event) is EntryExecuted)
+    assert all(event.outcome == "committed" for _, event in result.trace if type(event) is EntryExecuted)
     return {
         (event.right, state)
         for _, event in result.trace

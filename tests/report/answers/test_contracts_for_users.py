@@ -85,9 +85,9 @@ def test_check_lists_its_matches_without_failing_strict(tmp_path, capsys):
 
     matches = json.loads(capsys.readouterr().out)["contracts"]
     assert [(match["step"], match["first_step"], match["outcome"], match["reason"]) for match in matches] == [
-        ("licence-gb", "licence", "final", ""),
-        ("pledge-gb", "pledge", "final", ""),
-        ("sale-gb", "sale", "final", ""),
+        ("licence-gb", "licence", "committed", ""),
+        ("pledge-gb", "pledge", "committed", ""),
+        ("sale-gb", "sale", "committed", ""),
         ("again", "sale", "repeated", "already-recorded"),
         ("other", "sale", "refused", "contract-differs"),
     ]
@@ -191,7 +191,7 @@ def test_the_timeline_has_the_entries_of_a_retry_storm():
     timeline = build_timeline(facts, {step.id: describe_step(facts, step) for step in facts.steps.values()})
 
     rows = [(row.kind, row.outcome) for row in timeline.rows if row.kind == "recordal" or row.subject == "sale"]
-    assert rows == [("recordal", "refused"), ("step", "final"), ("recordal", "final")]
+    assert rows == [("recordal", "refused"), ("step", "committed"), ("recordal", "committed")]
     assert [entry.signer for entry, _ in facts.law.get_step_receipts("nova", "sale")] == ["EM"]
 
 

@@ -71,7 +71,7 @@ def test_an_international_registration_that_ceased_on_its_first_day_has_no_last_
 
 def test_a_patent_that_is_surrendered_on_the_day_of_its_grant_has_no_last_day():
     facts = run_steps(file_at("DE", "patent"), LATER, act("grant", "DE"), act("surrender", "DE"))
-    assert facts.requests.get_step_outcome("surrender") == "final"
+    assert facts.requests.get_step_outcome("surrender") == "committed"
     assert not any("last day" in ground.en for ground in ask(facts, status="nova").because)
 
 

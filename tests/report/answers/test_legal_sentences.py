@@ -632,7 +632,7 @@ TOUCHING = {
     "duties": story(filing(kind="patent"), YEAR),
     "general-effect": story(ROSE, licence(right="later", at_office="DE", territory=["DE"])),
     "holidays": story(
-        {"jump": "184 days"}, filing("late", priority_of="nova"), **failing("late", "priority-too-late", "final")
+        {"jump": "184 days"}, filing("late", priority_of="nova"), **failing("late", "priority-too-late", "committed")
     ),
     "conversion": story(act("end", "refuse"), filing(at_office="DE")),
     "intent-to-use": story(filing(at_office="US"), sale(right="later", at_office="US"), offices=["EM", "US"]),
@@ -643,7 +643,7 @@ TOUCHING = {
     "intervening-rights": story(
         {"jump": "10 years 7 months"}, filing(owner="bob"), act("back", "restore"), law="2027-02"
     ),
-    "older-law": story(sale(), calendar="2010-01-05", expect=[{"outcome": {"step": "sale", "is": "final"}}]),
+    "older-law": story(sale(), calendar="2010-01-05", expect=[{"outcome": {"step": "sale", "is": "committed"}}]),
     "enforcement": story(
         act("loan", "pledge", to="cem", **{"from": "ann"}), sale("late", from_="cem"), **failing("late", "not-owner")
     ),

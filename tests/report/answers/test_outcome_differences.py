@@ -19,7 +19,7 @@ from ipchain.simulator.comparisons import comparison
     [
         ("verdict", "does-not-hold", "holds", ("failed", "holds"), ("未通过", "符合")),
         ("check", "not-tested", "holds", ("not-tested", "holds"), ("未检验", "符合")),
-        ("step", "final", "refused (not-owner)", ("committed", "refused"), ("已确认", "被拒绝 (not-owner)")),
+        ("step", "committed", "refused (not-owner)", ("committed", "refused"), ("已确认", "被拒绝 (not-owner)")),
         ("step", "undecided", "absent", ("undecided", "absent"), ("无结果", "不存在")),
         ("ended", "completed", "budget", ("completed", "budget"), ("完成", "超出预算")),
     ],

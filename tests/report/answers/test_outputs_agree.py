@@ -220,7 +220,7 @@ def test_a_division_that_was_extended_can_be_licensed_where_it_was_divided():
     licence = license_to_lena("DE", "DE", right="nova/2", **{"from": "bob"})
     result = play({"assign": sale}, {"extend": extension}, licence, offices=["DE", "IB", "JP", "GB", "CH"])
 
-    assert RunFacts(result).requests.step_results["licence"].outcome == "final"
+    assert RunFacts(result).requests.step_results["licence"].outcome == "committed"
 
 
 def test_a_class_that_was_assigned_at_one_office_has_one_owner_there():

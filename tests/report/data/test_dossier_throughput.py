@@ -33,7 +33,7 @@ def test_counts_are_those_made_by_hand(name):
         inside = range(slot * length, end)
         assert flow.slots.due[slot] == sum(due in inside for due, _, _ in requests)
         assert flow.slots.final[slot] == sum(
-            at in inside for _, at, said in requests if at is not None and said == "final"
+            at in inside for _, at, said in requests if at is not None and said == "committed"
         )
         assert flow.slots.refused[slot] == sum(at in inside for _, at, said in requests if said == "refused")
         assert flow.slots.waiting[slot] == sum(due < end and (at is None or at >= end) for due, at, _ in requests)

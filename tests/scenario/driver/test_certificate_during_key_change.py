@@ -34,7 +34,7 @@ def test_a_validator_issues_its_certificate_again_under_its_new_key(model, tmp_p
     result = ipchain.run(file)
     outcomes = [(event.step, event.outcome) for _, event in result.trace if type(event) is StepDecided]
 
-    assert outcomes == [("file", "final"), ("key", "final"), ("issue", "issued"), ("check", "valid")]
+    assert outcomes == [("file", "committed"), ("key", "committed"), ("issue", "issued"), ("check", "valid")]
     assert [verdict.id for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD] == []
 
 

@@ -40,7 +40,7 @@ def test_a_mix_keeps_its_weights_and_its_sales_come_from_the_owner():
     shares = {verb: count / len(result.requests) for verb, count in verbs.items()}
     assert shares == pytest.approx({"register": 0.5, "assign": 0.25, "license": 0.125, "renew": 0.125}, abs=0.1)
     outcomes = {(row["verb"] == "renew", row["outcome"]) for row in result.requests}
-    assert outcomes == {(False, "final"), (True, "refused")}
+    assert outcomes == {(False, "committed"), (True, "refused")}
     assert "does-not-hold" not in result.expectations["verdict"]
     assert ipchain.run(scenario.resolved()).trace_hash == result.trace_hash
     assert result.report().html
@@ -71,10 +71,10 @@ def test_a_table_is_replayed_in_the_order_and_spacing_of_its_dates(tmp_path, mon
     scenario = loaded(replay="acts.csv", rate="1 / s", share="equal")
     rows = [(row["due_us"], row["verb"], row["at_office"], row["outcome"]) for row in ipchain.run(scenario).requests]
     assert rows == [
-        (0, "register", "QM", "final"),
-        (200_000, "register", "QN", "final"),
-        (3_600_000, "assign", "QM", "final"),
-        (3_800_000, "license", "QM", "final"),
+        (0, "register", "QM", "committed"),
+        (200_000, "register", "QN", "committed"),
+        (3_600_000, "assign", "QM", "committed"),
+        (3_800_000, "license", "QM", "committed"),
     ]
     assert "acts.csv" not in self_contained(scenario.value)
     with pytest.raises(ScenarioError, match="4 acts take 4 min"):
@@ -120,7 +120,7 @@ def test_the_dates_of_a_table_move_the_calendar_and_the_page_counts_every_act(mo
     (tmp_path / "acts.csv").write_text(YEARS)
     scenario = loaded(replay="acts.csv", rate="1 / s", share="equal").set("offices", 4).set("consensus", model)
     result = ipchain.run(scenario.set("load.0.from", "2 s"))
-    assert result.requests["outcome"] == ("final", "final", "final", "refused")
+    assert result.requests["outcome"] == ("committed", "committed", "committed", "refused")
     assert result.ok
     page = result.report().html
     assert pattern("answer.load-renewals-late", count=1, total=2).search(page)

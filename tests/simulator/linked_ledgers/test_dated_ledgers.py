@@ -83,7 +83,7 @@ def test_an_assignment_crosses_a_link_that_is_down_for_two_days():
     facts = run_dated(steps(FILED, EXTENDED, SOLD, RECOGNISED), silence("2026-07-15"))
 
     recordal = facts.requests.step_results["recordal"]
-    assert (recordal.outcome, recordal.decided_on, list_broken(facts)) == ("final", date(2026, 7, 15), [])
+    assert (recordal.outcome, recordal.decided_on, list_broken(facts)) == ("committed", date(2026, 7, 15), [])
     assert 12 * HOUR < measure_longest(facts, "news_time") < 12 * HOUR + MINUTE
     assert "14 July 2026, 12:00 was delayed for 12 h" in join_remarks(facts)
 
@@ -108,7 +108,7 @@ def test_the_recognition_of_an_assignment_is_read_as_its_recordal_once_it_is_kno
 @pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("expires", "outcome"), [("2 min", ("refused", "too-late")), ("2 days", ("refused", "too-late")),
-                             ("3 days", ("final", ""))]
+                             ("3 days", ("committed", ""))]
 )  # fmt: skip
 def test_a_packet_expires_by_the_calendar(expires, outcome):
     licensed = LICENSED.replace("{id: licence,", "{id: licence, at: 2026-07-14 12:00,")
@@ -193,7 +193,7 @@ def test_a_decision_after_weeks_of_voting_is_followed_by_the_other_ledger():
 
     follow = run_dated(*pieces).requests.step_results["follow"]
 
-    assert (follow.outcome, follow.decided_on) == ("final", date(2026, 3, 20))
+    assert (follow.outcome, follow.decided_on) == ("committed", date(2026, 3, 20))
     assert [problem.code for problem in list_problems(*SMALL, *pieces)] == ["W611"]  # none about a late ballot
 
 

@@ -33,21 +33,22 @@ STAMP = "id: stamp, deposit: {at_office: DE, by: ada, text: CANARY, to: [JP]}"
 ERASED = "id: erased, erase: {contents_of: stamp, at_office: DE}"
 DESIGN = "register: {right: cup, kind: design, at_office: DE, owner: ada}"
 STEPS = [
-    (STAMP, "final"),
+    (STAMP, "committed"),
     ("prove: {contents_of: stamp, at_office: US}", "valid"),
     ("prove: {contents_of: stamp, at_office: JP, altered: yes}", "another-text"),
     ("disclose: {contents_of: stamp, at_office: DE, to: [CH, US]}", "valid"),
-    (ERASED, "final"),
+    (ERASED, "committed"),
     ("disclose: {contents_of: stamp, at_office: DE, to: [US]}", "erased"),
     ("prove: {contents_of: stamp, at_office: US}", "valid"),
-    ("register: {right: lamp, kind: patent, at_office: DE, owner: ada}", "final"),
-    ("id: first, deposit: {right: lamp, at_office: DE, by: ada, kind: priority-document, code: A1, text: x}", "final"),
+    ("register: {right: lamp, kind: patent, at_office: DE, owner: ada}", "committed"),
+    ("id: first, deposit: {right: lamp, at_office: DE, by: ada, kind: priority-document, code: A1, text: x}",
+     "committed"),
     ("disclose: {contents_of: first, at_office: DE, to: [JP], code: A2}", "wrong-code"),
     ("disclose: {contents_of: first, at_office: DE, to: [US], code: A1, altered: yes}", "another-text"),
     ("disclose: {contents_of: first, at_office: DE, to: [JP], code: A1}", "valid"),
-    ("register: {right: lamp-jp, kind: patent, at_office: JP, owner: ada, priority_of: lamp}", "final"),
-    ("id: short, deposit: {at_office: JP, by: ada, text: x, to: [DE, US], erase_after: 1 month}", "final"),
-    (f"id: open, {DESIGN}, confidential: {{to: [JP], text: x, release: 1 month}}", "final"),
+    ("register: {right: lamp-jp, kind: patent, at_office: JP, owner: ada, priority_of: lamp}", "committed"),
+    ("id: short, deposit: {at_office: JP, by: ada, text: x, to: [DE, US], erase_after: 1 month}", "committed"),
+    (f"id: open, {DESIGN}, confidential: {{to: [JP], text: x, release: 1 month}}", "committed"),
     ("jump: 2 months", "jumped"),
 ]  # fmt: skip
 READERS = {"stamp": [], "first": ["DE", "JP"], "short": [], "open": ["DE", "CH", "JP", "US"]}

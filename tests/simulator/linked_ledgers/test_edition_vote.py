@@ -48,7 +48,7 @@ def test_the_link_publishes_what_crossed_it_before_once_both_have_voted(second_a
 def test_nothing_is_published_while_one_ledger_keeps_the_old_law():
     result = story(SOLD, *voted("west", 20), STALE)
 
-    assert outcomes(result)["stale"][0] == "final"
+    assert outcomes(result)["stale"][0] == "committed"
     assert not seen(result, ItemsCopied)
 
 
@@ -69,7 +69,7 @@ def test_after_the_vote_an_earlier_licence_is_recognised_and_an_extension_takes_
     move = "{id: move, move: {right: mark, at_office: EM, to_office: JP}}"
     result = story(LICENSED, *voted("west", 20), *voted("east", 22), show, further, move)
 
-    assert [outcomes(result)[step][0] for step in ("show", "further", "move")] == ["final", "accepted", "final"]
+    assert [outcomes(result)[step][0] for step in ("show", "further", "move")] == ["committed", "accepted", "committed"]
     mark = RunFacts(result).ledgers["east"].law.ledger_state.rights["mark"]
     assert {part.office: part.route for part in mark.parts} == {"EM": "", "JP": "", "KR": "madrid"}
     assert mark.title_place == "here"

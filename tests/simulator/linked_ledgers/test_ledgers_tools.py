@@ -118,9 +118,9 @@ def test_an_existing_right_crosses_once_it_is_entered(tmp_path):
     assert (result.ok, keepers(result)) == (True, ["east"])
     assert [outcomes(result)[step][0] for step in ("extend", "out", "west", "east")] == [
         "accepted",
-        "final",
+        "committed",
         "refused",
-        "final",
+        "committed",
     ]
     assert command("run", "held.ipchain.yaml", cwd=tmp_path)[0] == 0
     assert "same trace hash" in command("run", "runs/held-1", cwd=tmp_path)[1]

@@ -63,7 +63,7 @@ def test_acts_on_the_other_ledger_reach_a_division():
     result = played(story)
 
     assert result.ok
-    assert set(outcomes(result).values()) == {("final", ""), ("accepted", "")}
+    assert set(outcomes(result).values()) == {("committed", ""), ("accepted", "")}
     for ledger in RunFacts(result).ledgers.values():
         state = ledger.law.ledger_state
         assert [interest.ended_on for interest in state.rights["mark/2"].items.interests] == [state.day]
@@ -97,7 +97,7 @@ def test_an_exclusive_licence_travels_with_the_title():
 
 @pytest.mark.slow
 def test_the_office_that_got_the_title_can_license_it():
-    assert outcomes(found("no-licence-where-title-arrived"))["l"] == ("final", "")
+    assert outcomes(found("no-licence-where-title-arrived"))["l"] == ("committed", "")
 
 
 @pytest.mark.slow
@@ -152,7 +152,7 @@ def test_a_licence_from_the_former_owner_is_told():
     assert {one.owners for part in result.parts.values() for _, one in part.trace.only(RegisterShown)} == {
         (("volga", 1, 1),)
     }
-    assert [outcomes(later)[step] for step in ("lic", "lic2")] == [("refused", "not-owner"), ("final", "")]
+    assert [outcomes(later)[step] for step in ("lic", "lic2")] == [("refused", "not-owner"), ("committed", "")]
 
 
 @pytest.mark.slow
@@ -194,7 +194,7 @@ class TestSharingLess:
 
         assert result.ok
         assert (crossed.reference, crossed.update_reference, crossed.arrived_at) == ("licence", "end", None)
-        assert (crossed.outcome.status, crossed.reference_outcome.reason) == ("final", "territory-outside-right")
+        assert (crossed.outcome.status, crossed.reference_outcome.reason) == ("committed", "territory-outside-right")
 
     @pytest.mark.broad
     def test_the_shipped_question_has_its_answer(self):

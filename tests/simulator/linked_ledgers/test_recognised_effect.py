@@ -20,8 +20,8 @@ FROZEN = "{id: order, freeze: {right: mark, at_office: JP}}"
     ("later_steps", "outcomes", "has_effect"),
     [
         ((), [], "no"),
-        ((SHOWN,), ["final"], "yes"),
-        ((SHOWN, SHOWN_AGAIN), ["final", "refused"], "yes"),
+        ((SHOWN,), ["committed"], "yes"),
+        ((SHOWN, SHOWN_AGAIN), ["committed", "refused"], "yes"),
         ((FROZEN, SHOWN), ["refused"], "no"),
     ],
     ids=["not shown", "recognised", "shown twice", "refused"],

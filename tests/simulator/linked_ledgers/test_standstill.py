@@ -228,7 +228,11 @@ def test_reviews_run_side_by_side_outlast_the_expiry_and_a_crash_and_hold_up_no_
     )
     taken = {row["to_office"]: row["taken_us"] // SECOND for row in table(result, "packets")}
 
-    assert (result.ok, outcomes(result)["extend"], outcomes(result)["sale"]) == (True, ("accepted", ""), ("final", ""))
+    assert (result.ok, outcomes(result)["extend"], outcomes(result)["sale"]) == (
+        True,
+        ("accepted", ""),
+        ("committed", ""),
+    )
     assert 34 <= taken["JP"] <= 37
     assert 44 <= taken["KR"] <= 47  # a restarted office begins again
     assert result.at("20 s").office("SG").state.right("mark").owners == (("ben", 1, 1),)

@@ -205,7 +205,7 @@ expect: [agreement]
 def test_members_that_do_not_validate_file_and_follow_the_ledger(run_live, transport, protocol):
     live = run_live(load_valid(FEW_VALIDATORS.replace("PROTOCOL", protocol)), transport)
 
-    assert [event.outcome for event in list_events(live, StepDecided)] == ["final"] * 3
+    assert [event.outcome for event in list_events(live, StepDecided)] == ["committed"] * 3
     assert len({blocks[-1].header.digest for blocks in live.ledgers.values()}) == 1
     voters = {event.sender for event in list_events(live, Sent) if event.kind in {"Prepare", "RequestVote"}}
     assert voters <= {"CN", "EM", "JP", "US"}

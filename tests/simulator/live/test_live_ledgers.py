@@ -150,7 +150,7 @@ steps:
 """
     live = run(parse(text, "stamp")[0], transport="mqtt")
 
-    assert [one.outcome for one in events(live, StepDecided)] == ["final", "valid"]
+    assert [one.outcome for one in events(live, StepDecided)] == ["committed", "valid"]
 
 
 @pytest.mark.broad

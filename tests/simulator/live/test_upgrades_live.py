@@ -34,5 +34,5 @@ def test_an_upgrade_outlives_the_process_and_a_late_office_goes_on():
     facts = RunFacts(run(scenario, measured=False, transport="mqtt"))
 
     assert {one.office for _, one in facts.events.select(SchemaUnread)} <= {"DE"}
-    assert facts.requests.get_step_outcome("after") == "final"
+    assert facts.requests.get_step_outcome("after") == "committed"
     assert not [one.id for one in facts.result.verdicts if one.finding is Finding.DOES_NOT_HOLD]

@@ -36,7 +36,7 @@ def run(*faults, consensus=RAFT, disk="1 ms", steps="", more=""):
 
 
 def measure_later_filing_s(world):
-    (decided_at,) = (at for at, event in events(world, "StepDecided") if event.outcome == "final")
+    (decided_at,) = (at for at, event in events(world, "StepDecided") if event.outcome == "committed")
     return decided_at / SECOND - 20
 
 

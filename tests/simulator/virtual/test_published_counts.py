@@ -63,7 +63,7 @@ def one_decision(model, members, **changes):
             build_uniform_network(DELAY),
             seed=1,
             duration_us=20 * SECOND,
-            steps=(Step("file", "register", act, DUE, None, "final", "", "", 0),),
+            steps=(Step("file", "register", act, DUE, None, "committed", "", "", 0),),
         )
     )
     world.run()

@@ -744,6 +744,6 @@ def holders(run, _said):
     """Each party has one identifier, which no other has."""
     numbers = {one.record: one.holder for one in run.of("HolderNamed", ledger=run.scenario.registry)}
     pairs = [(step.act.party, numbers[step.id]) for step in run.steps.values() if step.verb == "enrol"]
-    corrections = sum(one.verb in {"merge", "split"} and one.outcome == "final" for one in run.taken)
+    corrections = sum(one.verb in {"merge", "split"} and one.outcome == "committed" for one in run.taken)
     if len(set(pairs)) == len(dict(pairs)) == len(set(numbers.values())):
         yield {"corrections": corrections, "count": len(pairs), "holders": len(dict(pairs))}

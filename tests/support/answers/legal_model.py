@@ -20,7 +20,7 @@ from ipchain.sentences.sentence import Sentence
 PENDING = {"filed", "examination", "published", "opposed", "pre-grant-challenge"}
 PROTECTED = {"registered", "in-force", "challenged", "post-grant-challenge", "in-grace"}
 LIVE = PENDING | PROTECTED
-TAKEN = {"final", "pending"}
+TAKEN = {"committed", "pending"}
 RANKS = {"ranks-first": "yes", "outranked": "no", "grantor-not-owner": "no", "rank-unknown": "unknown"}
 
 
@@ -836,7 +836,7 @@ def priority(claim):
         plus(day, months) + timedelta(days=moved) for day in model.days[first.id] for moved in range(3 + len(closed))
     }
     return {
-        "priority-failed": lambda: entry.outcome == "final" and entry.reason.startswith("priority-"),
+        "priority-failed": lambda: entry.outcome == "committed" and entry.reason.startswith("priority-"),
         "line-priority-lost": lambda: entry.reason == claim.facts["code"] and ranks_from(claim),
         "law-priority": lambda: (
             day_of(claim.facts["last"]) in lasts

@@ -549,7 +549,7 @@ def derive_ends_of_licences(statements, run):
     """An entered licence has ended at an office exactly when the exports show its end there, in all divisions."""
     for step_id, office in statements.list_keys("reason"):
         step = run.steps[step_id]
-        if step.verb != "license" or run.requests.get_step_or_entry_outcome(step_id) != "final":
+        if step.verb != "license" or run.requests.get_step_or_entry_outcome(step_id) != "committed":
             continue
         keys = (key for key in statements.list_keys("licence in register") if key[2:] == (step.act.licensee, office))
         rows = [statements.get("licence in register", *key) for key in keys]

@@ -46,11 +46,11 @@ def signed(action: Action, signer="EM", number=1, reference="step") -> SignedTra
 
 
 def executed(
-    action: Action, owners, *, office="EM", signer="EM", height=1, index=0, number=1, reference="step", outcome="final",
-    before="", after="", changed=None, kind="trade-mark",
+    action: Action, owners, *, office="EM", signer="EM", height=1, index=0, number=1, reference="step",
+    outcome="committed", before="", after="", changed=None, kind="trade-mark",
 ) -> EntryExecuted:  # fmt: skip
     entry = signed(action, signer, number, reference)
-    effective = outcome in {"final", "pending"}
+    effective = outcome in {"committed", "pending"}
     return EntryExecuted(
         office=office,
         height=height,
@@ -110,7 +110,7 @@ def fault(name, first, last, kind="partition", targets=("AU",)):
     return began if last is None else [*began, (last * SECOND, FaultEnded(name))]
 
 
-def step(name, due, decided, outcome="final", reason="", office="EM"):
+def step(name, due, decided, outcome="committed", reason="", office="EM"):
     """(moment, event) of a step due and decided at these seconds."""
     records = [(due * SECOND, asked(name, office, due=due * SECOND))]
     if decided is not None:

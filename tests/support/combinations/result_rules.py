@@ -49,7 +49,7 @@ def check_stall(outputs):
     filing = {"right": "probe", "kind": "trade-mark", "at_office": office, "owner": "Bob"}
     probe = {"id": "probe", "at": format_time(outputs.combination, 85), "register": filing}
     probed = outputs.run_variant("probed", steps=[*outputs.scenario["steps"], probe])
-    if any(step["id"] == "probe" and step["outcome"] == "final" for step in probed.summary["steps"]):
+    if any(step["id"] == "probe" and step["outcome"] == "committed" for step in probed.summary["steps"]):
         yield f"the ledger is said to have stalled, but commits a filing at {office}"
 
 

@@ -48,7 +48,7 @@ def check_step_outcomes(outputs):
                 continue
             tone = row.get("tone", "done")
             is_refusal_hidden = decision["outcome"] == "refused" and tone != "refused"
-            if is_refusal_hidden or (decision["outcome"] == "final" and tone == "open"):
+            if is_refusal_hidden or (decision["outcome"] == "committed" and tone == "open"):
                 yield f"the trace says {decision['outcome']}, but the row is {tone}: {row['text']['en']}"
 
 
@@ -153,7 +153,7 @@ def check_holder_name(outputs):
     if outputs.combination["question"] != "holder_name" or row is None or row.get("tone") == "open":
         return
     for decision in outputs.ledgers[0].select_events("StepDecided"):
-        is_recorded = (decision["step"], decision["outcome"]) == ("act", "final") and decision["at"] < row["at_us"]
+        is_recorded = (decision["step"], decision["outcome"]) == ("act", "committed") and decision["at"] < row["at_us"]
         if is_recorded and NEW_NAME not in row["text"]["en"]:
             yield f"{HOME} has recorded the name {NEW_NAME}: {row['text']['en']}"
 

@@ -179,7 +179,7 @@ def pair(west=None, east=None, **link):
     join(west, east, **link)
     west.start()
     east.start()
-    assert west.do(west.codes[0], filing()) == "final"
+    assert west.do(west.codes[0], filing()) == "committed"
     return west, east
 
 
@@ -205,10 +205,10 @@ def carry(sender, receiver, number=None, link="bridge"):
 def cross(sender, receiver, office, send):
     """Send, take and settle. Returns the first refusal, or `final`."""
     sent = sender.do(office, send)
-    if sent != "final":
+    if sent != "committed":
         return sent
     taken = carry(sender, receiver, link=send.link)
-    assert carry(receiver, sender, link=send.link) == "final"
+    assert carry(receiver, sender, link=send.link) == "committed"
     return taken
 
 
@@ -248,5 +248,5 @@ def move(to=E1, link="bridge", right="mark"):
 
 def recognition(ledger, office=W1, to=E1, link="bridge", **terms):
     """Enter a licence, and return the request that sends it."""
-    assert ledger.do(office, licence(**terms)) == "final"
+    assert ledger.do(office, licence(**terms)) == "committed"
     return SendPacket(link, "licence", "mark", to, ledger.last(EntryExecuted).entry)

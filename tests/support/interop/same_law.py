@@ -317,15 +317,15 @@ def twin(story, steps, got, seat, legitimate):
             # reference/contracts.md). The stories name the undivided right, which this buyer does not own there.
             legitimate[LEGITIMATE["division"]] += 1
         elif verb == "recognise":
-            if got.requests.get_step_outcome(act["entry_of"]) == "final":
+            if got.requests.get_step_outcome(act["entry_of"]) == "committed":
                 yield name, "license", story[int(name[1:])][1]
         elif verb == "move":
-            title[right] = seat[act["to_office"]] if came_of_it == "final" else title[right]
+            title[right] = seat[act["to_office"]] if came_of_it == "committed" else title[right]
             yield from move_on_one_ledger(got, name, act, origin[right])
         else:
             if verb == "register":
                 title[right], origin[right] = ledger, act["at_office"]
-            if verb == "assign" and came_of_it == "final" and act.keys() & {"part_of", "territory"}:
+            if verb == "assign" and came_of_it == "committed" and act.keys() & {"part_of", "territory"}:
                 buyers_of_divisions.add((right, act["to"]))
             yield name, verb, act
 
@@ -353,8 +353,8 @@ def first_difference(steps, got, wanted, legitimate):
             one, several = outcome(wanted, name), outcome(got, name)
             if (one, several) == ("no-part-here", "unknown-right"):
                 legitimate[LEGITIMATE["unknown"]] += 1
-            elif (one == "not-owner") != (several == "final") if verb == "move" else one != several:
-                return name, "final" if (verb, one) == ("move", "not-owner") else one
+            elif (one == "not-owner") != (several == "committed") if verb == "move" else one != several:
+                return name, "committed" if (verb, one) == ("move", "not-owner") else one
     return None
 
 
@@ -496,5 +496,5 @@ def is_another_refusal(got, reported):
 
 def is_told_alike(verb, told, due):
     if verb == "move":
-        return (told == "final") == (due == "final")
-    return told == due or (told == "final" and due in {"accepted", "partly", "issued"})
+        return (told == "committed") == (due == "committed")
+    return told == due or (told == "committed" and due in {"accepted", "partly", "issued"})

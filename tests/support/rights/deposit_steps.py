@@ -2,11 +2,11 @@
 
 DEFERRED = "confidential: {to: [DE], text: CANARY, release: 3 years}"
 STEPS = [
-    ("register: {right: nova, kind: trade-mark, at_office: DE, owner: ada}", "final"),
+    ("register: {right: nova, kind: trade-mark, at_office: DE, owner: ada}", "committed"),
     ("extend: {right: nova, at_office: DE, to: [CH]}", "accepted"),
-    ("id: locked, deposit: {at_office: DE, by: ada, text: CANARY, code: '0417', to: [CH]}", "final"),
-    ("id: plain, deposit: {right: nova, at_office: DE, by: ada, text: CANARY, to: [CH], release: 1 year}", "final"),
-    ("id: terms, use: {right: nova, at_office: DE}, confidential: {to: [JP], text: CANARY}", "final"),
+    ("id: locked, deposit: {at_office: DE, by: ada, text: CANARY, code: '0417', to: [CH]}", "committed"),
+    ("id: plain, deposit: {right: nova, at_office: DE, by: ada, text: CANARY, to: [CH], release: 1 year}", "committed"),
+    ("id: terms, use: {right: nova, at_office: DE}, confidential: {to: [JP], text: CANARY}", "committed"),
     (f"id: long, register: {{right: lamp, kind: design, at_office: DE, owner: ada, {DEFERRED}}}", "deferment-too-long"),
     ("deposit: {right: nova, at_office: JP, by: ada, text: CANARY}", "no-part-here"),
     ("deposit: {right: nova, at_office: CH, by: ada, kind: priority-document, text: CANARY}", "not-office-of-origin"),
@@ -21,14 +21,14 @@ STEPS = [
     ("publish: {contents_of: plain, at_office: DE}", "not-due-for-release"),
     ("publish: {contents_of: plain, at_office: DE, by: umbra}", "not-owner"),
     ("erase: {contents_of: terms, at_office: JP}", "not-depositor"),
-    ("erase: {contents_of: terms, at_office: QP}", "final"),
+    ("erase: {contents_of: terms, at_office: QP}", "committed"),
     ("erase: {contents_of: terms, at_office: DE}", "erased"),
     ("disclose: {contents_of: terms, at_office: JP, to: [CH]}", "erased"),
     ("disclose: {contents_of: plain, at_office: JP, to: [CH]}", "not-held"),
     ("prove: {contents_of: terms, at_office: CH}", "valid"),
-    ("deposit: {right: novel, kind: work, at_office: DE, by: ada, text: CANARY}", "final"),
+    ("deposit: {right: novel, kind: work, at_office: DE, by: ada, text: CANARY}", "committed"),
     ("assign: {right: novel, at_office: DE, from: ada, to: umbra}", "not-transferable"),
     ("death: {right: nova, at_office: DE}", "no-term-to-start"),
-    ("register: {right: tea, kind: gi, at_office: IN, owner: ada}", "final"),
+    ("register: {right: tea, kind: gi, at_office: IN, owner: ada}", "committed"),
     ("license: {right: tea, at_office: IN, from: ada, to: umbra, territory: [IN]}", "not-licensable"),
 ]  # fmt: skip

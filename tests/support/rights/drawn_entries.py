@@ -133,7 +133,7 @@ class Watch:
         self.scopes = {}
 
     def see(self, harness, office, act, receipt):
-        if receipt.outcome in {"final", "pending"}:
+        if receipt.outcome in {"committed", "pending"}:
             self.life_cycle(harness, office, receipt)
             self.numbers_are_unique(office, act, receipt)
         if receipt.verb == "assign" and receipt.reason == "not-owner":
@@ -217,7 +217,7 @@ class Watch:
 
     def scope(self, harness, receipt):
         """What is split off leaves the parent, nothing is lost, nothing is in two rights."""
-        if receipt.verb == "register" and receipt.outcome == "final":
+        if receipt.verb == "register" and receipt.outcome == "committed":
             self.scopes[receipt.right] = set(harness.registers.right(receipt.right).nice_classes)
         if receipt.divided_right:
             rest, divided = (

@@ -160,7 +160,7 @@ class SingleIdentifierGuarantee:
             enrolments = getattr(self._steps[ledger_event.reference].act, "enrolments", ())
             correction = (ledger_event.verb, frozenset(enrolments))
             self._requesters.setdefault(correction, set()).add(ledger_event.signer)
-            if ledger_event.outcome == "final":
+            if ledger_event.outcome == "committed":
                 self._requesters_by_entry[ledger_event.entry] = self._requesters.pop(correction)
 
     def _on_named(self, now: Micros, event: OnLedger, naming: HolderNamed) -> None:

@@ -175,13 +175,13 @@ class DealChecker:
 
     @staticmethod
     def _describe(deal: DealStatus) -> str:
-        final_steps = tuple(step for step, outcome, _ in deal.steps if outcome in {"final", "repeated"})
+        final_steps = tuple(step for step, outcome, _ in deal.steps if outcome in {"committed", "repeated"})
         refused_steps = tuple(
             observation_sentence("deal.because", step=step, reason=reason)
             for step, outcome, reason in deal.steps
             if outcome == "refused"
         )
-        groups = (("final", final_steps), ("refused", refused_steps))
+        groups = (("committed", final_steps), ("refused", refused_steps))
         details = tuple(observation_sentence(f"deal.{key}", steps=steps) for key, steps in groups if steps)
         return observation_sentence("observed:deal", ending=deal.ending, what=details)
 
@@ -343,7 +343,7 @@ class RankChecker:
     def observe(self, now: Micros, event: Event) -> None:
         """Record where the right was filed, and its rank at each office."""
         if type(event) is EntryExecuted:
-            if event.right == self._check.right and event.verb == "register" and event.outcome == "final":
+            if event.right == self._check.right and event.verb == "register" and event.outcome == "committed":
                 self._office = self._office or event.signer
         elif type(event) is RankShown:
             if event.right == self._check.right:

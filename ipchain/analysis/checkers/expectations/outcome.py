@@ -140,7 +140,7 @@ class OutcomeChecker:
 
     def _choose_sentence_key(self, decision: StepDecided) -> str:
         # The timeline calls such a step confirmed, so a bare "pending" would contradict it.
-        if decision.outcome == "pending" and self._check.outcome == "final":
+        if decision.outcome == "pending" and self._check.outcome == "committed":
             return "observed:outcome.pending"
         return "observed:outcome" if self._is_in_window else "observed:outcome.elsewhere"
 

@@ -132,7 +132,9 @@ class BallotRecount:
             if decision := self._omissions.note_take(event, self._constitution.members):
                 self._adopted.append((decision.motion, decision.content))
             return None
-        if event.verb == REFOUND and event.outcome == "final":  # `refounded-by-clause` judges whether it was allowed
+        if (
+            event.verb == REFOUND and event.outcome == "committed"
+        ):  # `refounded-by-clause` judges whether it was allowed
             refounding = decode(decode_transaction(event.body).payload, Refounding)
             self._refound(refounding.members, event.height + NEXT_BLOCK, at)
             self._refounding_height = event.height

@@ -114,7 +114,7 @@ class LawfulRefoundingGuarantee:
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         if event.office == event.signer:
             self._pending_requests.pop(event.reference, None)
-        if event.verb != REFOUND or event.outcome != "final":
+        if event.verb != REFOUND or event.outcome != "committed":
             return
 
         self.tally.evaluation_count += 1

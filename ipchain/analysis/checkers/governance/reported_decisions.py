@@ -114,7 +114,7 @@ class BallotRecountGuarantee:
     def _on_entry(self, now: Micros, event: EntryExecuted) -> None:
         if event.verb in VERBS or event.verb == REFOUND:
             self._on_governance_entry(now, event)
-        elif event.verb == "take" and event.outcome == "final" and not event.right:
+        elif event.verb == "take" and event.outcome == "committed" and not event.right:
             self._on_governance_entry(now, event)
             self._check_may_write(now, event)
         elif self._recount.suspensions and event.verb not in KEY_VERBS and event.outcome in EFFECTIVE_OUTCOMES:

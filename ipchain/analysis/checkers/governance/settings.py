@@ -253,7 +253,7 @@ class EndorsementGuarantee:
             transaction = decode_transaction(event.body)
         except EncodingError:
             return
-        if event.verb == REFOUND and event.outcome == "final":
+        if event.verb == REFOUND and event.outcome == "committed":
             self._settings.apply_refounding(decode(transaction.payload, Refounding).members)
         act = find_endorsable_act(transaction.kind, transaction.payload)
         needs_endorsements = act in self._acts and event.reason not in {*KEY_FAULTS, "reference-used"}

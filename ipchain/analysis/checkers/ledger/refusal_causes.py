@@ -85,7 +85,7 @@ class RefusalCauses:
         """Note the number that an entry has used, and the members after a refounding."""
         transaction = decode_transaction(entry.body)
         self._used_numbers[entry.signer].add(transaction.number)
-        if entry.verb == REFOUND and entry.outcome == "final":
+        if entry.verb == REFOUND and entry.outcome == "committed":
             self._settings.apply_refounding(decode(transaction.payload, Refounding).members)
 
     def _is_barred(self, office: OfficeId) -> bool:

@@ -46,7 +46,7 @@ class ItemAssembler:
 
     def add_entry(self, event: EntryExecuted) -> PublishedItems | None:
         """Return the items if this entry is a packet or reply with their last piece, else None."""
-        if event.verb not in {"take", "settle"} or event.outcome != "final":
+        if event.verb not in {"take", "settle"} or event.outcome != "committed":
             return None
         submission = _decode_submission(event.body)
         if submission is None:
@@ -88,7 +88,7 @@ def apply_arrival(case: EntryContext, arrival: PublishedItems) -> None:
         if case.opens_part and packet.kind == "title" and event.kind in {"trade-mark", "design"}:
             case.original_record.designated_offices |= {case.office}
         record.parts.pop(case.office, None)  # its periods began on another ledger, so they are unknown here
-    elif record.is_tracked_in_detail and event.outcome == "final" and not event.reason:
+    elif record.is_tracked_in_detail and event.outcome == "committed" and not event.reason:
         licence = packet.dossier.licence if packet.dossier else None
         if licence:
             named_codes = packet.licence.territory if isinstance(packet, SharingPacket) and packet.licence else ()

@@ -180,7 +180,7 @@ def _run_probes(probes: Sequence[tuple[Case, Test]], amendments: Amendments) -> 
 
     for case, test in probes:
         step = name_probe(case, test)
-        if not facts.result.is_complete or facts.requests.get_step_outcome(step) != "final":
+        if not facts.result.is_complete or facts.requests.get_step_outcome(step) != "committed":
             raise InvariantViolation("harmonisation.dealing-entered", step=step, amendments=amendments)
         if not _was_granted_before_dealings(facts, RightId(step), office):
             raise InvariantViolation("harmonisation.right-granted", step=step, amendments=amendments)

@@ -11,7 +11,7 @@ from typing import Final
 from ipchain.foundation.random_streams import RandomStream
 from ipchain.scenario.sections.steps import StepStage
 
-CROSSING_STAGES: Final[tuple[StepStage, ...]] = ("submitted", "sent", "taken", "final")
+CROSSING_STAGES: Final[tuple[StepStage, ...]] = ("submitted", "sent", "taken", "committed")
 """The stages of a crossing at which a step or fault can begin."""
 _DUE_MS: Final = (5_000, 25_000)
 """The earliest and latest time of a step that waits for no crossing."""
