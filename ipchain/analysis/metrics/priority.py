@@ -18,12 +18,10 @@ from ipchain.foundation.names import Micros, OfficeId, RightId
 from ipchain.foundation.trace import EntryExecuted, Event
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.rights.actions import Import, Register
-from ipchain.rights.clauses import EDITION_2026
 from ipchain.rights.entry_reader import parse_entry
-from ipchain.rights.law import build_office_law, build_office_laws
+from ipchain.rights.law import build_office_laws
 from ipchain.rights.legal_profile import Kind, LegalProfile
 from ipchain.rights.periods import find_priority_period
-from ipchain.rights.unknown_law import build_unknown_profile
 
 _TOO_LATE: Final = "priority-too-late"
 _KINDS: Final = {kind.value: kind for kind in Kind}
@@ -57,15 +55,13 @@ class PriorityClaim(Struct, frozen=True):
 
 
 def list_priority_claims(
-    records: Iterable[tuple[Micros, Event]],
-    start: date | None = None,
-    profiles: Mapping[OfficeId, LegalProfile] | None = None,
+    records: Iterable[tuple[Micros, Event]], start: date | None, profiles: Mapping[OfficeId, LegalProfile]
 ) -> tuple[PriorityClaim, ...]:
     """List the priority claims of a run, in the order in which they were decided.
 
-    `start` is `OfficeConfig.start`. Without `profiles`, days count as they did before the edition 2027-01.
+    `start` is `OfficeConfig.start`.
     """
-    laws = build_office_laws(profiles or {})
+    laws = build_office_laws(profiles)
     dates = EntryDates(start, laws)
     filings: dict[RightId, tuple[Kind, date]] = {}
     claims: list[PriorityClaim] = []
@@ -88,7 +84,6 @@ def list_priority_claims(
         if not isinstance(action, Register):
             continue
 
-        law = laws.get(event.signer)
         if event.outcome == "committed":
             filings.setdefault(action.right, (_KINDS[action.kind], day))
         first_filing = filings.get(action.priority_of)
@@ -96,14 +91,14 @@ def list_priority_claims(
             continue
 
         first_kind, first_filed_on = first_filing
-        applicable_law = law or build_office_law(build_unknown_profile(event.signer, EDITION_2026))
-        period = find_priority_period(first_kind, first_filed_on, _KINDS[action.kind], applicable_law)
+        law = laws[event.signer]
+        period = find_priority_period(first_kind, first_filed_on, _KINDS[action.kind], law)
         if not period or not period.last_day:
             continue
         is_accepted = event.outcome == "committed" and not event.reason
         if not is_accepted and event.reason != _TOO_LATE:
             continue
-        if law is not None and not law.knows(_KINDS[action.kind]):
+        if not law.knows(_KINDS[action.kind]):
             continue
 
         claim = PriorityClaim(

@@ -10,6 +10,7 @@ from ipchain.analysis.checkers.expectations.law_expectations import (
     StatusSettlementChecker,
 )
 from ipchain.foundation.trace import DealAnnounced, EffectShown, LifeShown
+from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Settles
 from tests.support.checkers.law_expectations import BROKEN, END, HOLDS, UNTESTED, expectation, judged
 from tests.support.checkers.made_events import OFFICES, step
@@ -39,9 +40,9 @@ def life(office, settled="2026-04-11", right="mark"):
 
 
 def of_effect(records, *, up=OFFICES, why="completed", **check):
-    return judged(
-        LegalEffectChecker(expectation("legal_effect", LegalEffect("licence", **check))), records, up=up, why=why
-    )
+    scenario, _ = parse("ipchain: 1\noffices: [AU, EM, RU]\nconsensus: raft\n", "effects")
+    checker = LegalEffectChecker(expectation("legal_effect", LegalEffect("licence", **check)), scenario)
+    return judged(checker, records, up=up, why=why)
 
 
 THREE = [effect("EM"), effect("RU", "no", reason="note-only"), effect("AU", "unknown", reason="not-answered")]

@@ -6,6 +6,7 @@ from fractions import Fraction
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from msgspec.structs import replace
 
 from ipchain.analysis.metrics.deals import DealTracker
 from ipchain.analysis.metrics.legal_effect import collect_legal_effects
@@ -16,6 +17,9 @@ from ipchain.foundation.trace import DealAnnounced, EffectShown, EntryExecuted, 
 from ipchain.ledger.transaction import Transaction
 from ipchain.report.data.run import collect_run_data
 from ipchain.rights.actions import License, Register, encode_action
+from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.legal_profile import DatedBy
+from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
 
@@ -152,10 +156,15 @@ def filing(right, earlier="", kind="trade-mark"):
     return Register(right, kind, "wombat", "", (), (), "", (), earlier)
 
 
+def list_claims(records):
+    (profile,) = load_profiles_under(NEWEST_EDITION, ["CH"]).values()
+    return list_priority_claims(records, None, {"CH": replace(profile, dated_by=DatedBy("order"))})
+
+
 class TestPriority:
     def claims(self, asked, taken_on, *, outcome="committed", kind="trade-mark"):
         late = "" if outcome == "committed" else "priority-too-late"
-        return list_priority_claims(
+        return list_claims(
             [
                 (1, entry(filing("first", kind=kind), on=date(2026, 1, 12), height=1)),
                 (2, entry(filing("other"), on=taken_on, height=2, reference="other")),
@@ -174,9 +183,9 @@ class TestPriority:
         )
 
     def test_six_months_for_marks_with_the_last_day(self):
-        """Paris Convention Art. 4C(1)."""
-        (claim,) = self.claims(date(2026, 7, 12), date(2026, 2, 1))
-        assert (claim.last_day, claim.margin_days, claim.is_accepted) == (date(2026, 7, 12), 0, True)
+        """Paris Convention Art. 4C(1), (3): 12 July 2026 is a Sunday."""
+        (claim,) = self.claims(date(2026, 7, 13), date(2026, 2, 1))
+        assert (claim.last_day, claim.margin_days, claim.is_accepted) == (date(2026, 7, 13), 0, True)
 
     def test_twelve_months_for_patents(self):
         (claim,) = self.claims(date(2026, 7, 12), date(2026, 2, 1), kind="patent")
@@ -184,7 +193,7 @@ class TestPriority:
 
     def test_one_handed_in_in_time_and_ordered_too_late_was_lost_to_the_order(self):
         (claim,) = self.claims(date(2026, 7, 10), date(2026, 7, 14), outcome="refused")
-        assert (claim.was_in_time, claim.is_accepted, claim.margin_days) == (True, False, -2)
+        assert (claim.was_in_time, claim.is_accepted, claim.margin_days) == (True, False, -1)
         assert count_surviving_claims([claim]) == (0, 1)
 
     def test_one_handed_in_too_late_is_none_that_could_survive(self):
@@ -192,7 +201,7 @@ class TestPriority:
         assert count_surviving_claims([claim]) == (0, 0)
 
     def test_a_filing_without_a_claim_is_none(self):
-        assert list_priority_claims([(1, entry(filing("first"), on=date(2026, 1, 12)))]) == ()
+        assert list_claims([(1, entry(filing("first"), on=date(2026, 1, 12)))]) == ()
 
 
 @pytest.mark.slow

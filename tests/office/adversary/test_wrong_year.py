@@ -102,7 +102,7 @@ def test_measures_date_entries_as_the_registers_did(misdate, day):
     result = play(MEASURED)
     start, records = find_latest_start_date(result.scenario), result.trace.records
 
-    (claim,) = list_priority_claims(records, start)
+    (claim,) = list_priority_claims(records, start, {office.code: office.legal for office in result.scenario.offices})
     assert (claim.judged_on - result.scenario.calendar).days <= 1
     assert find_licence_conflicts(records, start).false_rejections == ()
     assert find_licence_conflicts(records, start).refused_requests == ("again",)

@@ -27,7 +27,7 @@ from ipchain.analysis.checkers.verdict import (
     observation_sentence,
 )
 from ipchain.analysis.metrics.deals import DealStatus, DealTracker
-from ipchain.analysis.metrics.flaws import FlawedEntries, Regions, apply_flaw
+from ipchain.analysis.metrics.flaws import FlawedEntries, apply_flaw
 from ipchain.analysis.metrics.legal_effect import LegalEffects, ReportedEffect
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.foundation.trace import (
@@ -194,27 +194,18 @@ class LegalEffectChecker:
         dict.fromkeys((*LegalEffects.watches, *FlawedEntries.watches, *RunEnding.watches))
     )
 
-    def __init__(
-        self,
-        expectation: Expectation,
-        steps: Iterable[Step] = (),
-        law: str = "",
-        *,
-        has_one_title: bool = True,
-        regions: Regions | None = None,
-    ) -> None:
-        """Build the checker for an expectation under this edition of the law.
+    def __init__(self, expectation: Expectation, scenario: Scenario) -> None:
+        """Build the checker for an expectation of this scenario.
 
-        Offices cannot tell that an entry is forged. If `steps` show that the act is forged or revoked, that overrides
+        Offices cannot tell that an entry is forged. If the steps show that the act is forged or revoked, that overrides
         the effect that the offices report.
         """
-        steps = tuple(steps)
-        self._flaws = FlawedEntries(steps, law, has_one_title=has_one_title, regions=regions)
+        self._flaws = FlawedEntries.for_scenario(scenario)
         assert isinstance(expectation.check, LegalEffect)
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
-        self._effects = LegalEffects(steps)
+        self._effects = LegalEffects(scenario.steps)
         self._ending = RunEnding()
         self._report_events: dict[OfficeId, TimedEvent] = {}
 
@@ -384,20 +375,18 @@ class AmountOwedChecker:
     """Checks what one party owes another party or an office, summed over the registers (`DutyShown`).
 
     A sum of zero needs an account that could have shown the debt: the debtor's royalty, or a fee of the creditor.
-    No sum holds while a licence that could add to it is undecided. With `with_divisions`, a right includes what was
-    split off it.
+    No sum holds while a licence that could add to it is undecided. A right includes what was split off it.
     """
 
     __slots__ = (
         "_accounts", "_check", "_ending", "_expectation", "_offices", "_open_licences", "_relevant_offices", "_reports",
-        "_with_divisions", "id",
+        "id",
     )  # fmt: skip
     watches: Final[tuple[type[Event], ...]] = (DutyShown, StepDecided, *RunEnding.watches)
 
-    def __init__(self, expectation: Expectation, steps: Iterable[Step], *, with_divisions: bool = False) -> None:
+    def __init__(self, expectation: Expectation, steps: Iterable[Step]) -> None:
         assert isinstance(expectation.check, Owed)
         self.id = expectation.id
-        self._with_divisions = with_divisions
         self._expectation = expectation
         self._check = check = expectation.check
         self._ending = RunEnding()
@@ -434,7 +423,7 @@ class AmountOwedChecker:
             self._reports.append((now, account))
 
     def _covers(self, right: str, duty: str) -> bool:
-        is_division = self._with_divisions and right.startswith(f"{self._check.right}/")
+        is_division = right.startswith(f"{self._check.right}/")
         return (is_division or self._check.right in {None, right}) and self._check.duty in {"", duty}
 
     def _explain_missing_observation(self) -> Sentence | None:

@@ -58,8 +58,8 @@ class ShownFamily:
                 right.owners = event
 
     @property
-    def has_holdings(self) -> bool:
-        """Whether the right is divided, under an edition that reports which division is where."""
+    def is_divided(self) -> bool:
+        """Whether the right is divided. Only then does an office report which division is where."""
         return self._holdings is not None
 
     def list_with_part(self, office: OfficeId) -> list[ShownRight]:

@@ -49,7 +49,6 @@ from ipchain.governance.motions import (
     Notice,
     ReadmitOffice,
     SuspendOffice,
-    Upgrade,
     decode_governance_act,
 )
 from ipchain.governance.periods import NO_DATES, LedgerCalendar
@@ -57,7 +56,6 @@ from ipchain.governance.plugin_rule import PluginRule
 from ipchain.ledger.transaction import decode_transaction
 from ipchain.office.endorsements import REFOUND, Refounding
 from ipchain.rights.calendar import is_ordinal
-from ipchain.rights.law import parse_law_version
 from ipchain.sentences.sentence import Sentence
 
 ExpectedEvent = tuple[object, ...]
@@ -86,21 +84,17 @@ class BallotRecount:
     """Derives the consortium's decisions from the entries of a ledger, in their order."""
 
     __slots__ = (
-        "_adopted", "_calendar", "_constitution", "_has_named_changes", "_has_severability", "_motions", "_next_law",
-        "_notices", "_omissions", "_refounding_height", "_rotation", "_scheduled", "_settled_at", "_undecided",
-        "expected_events", "suspensions",
+        "_adopted", "_calendar", "_constitution", "_motions", "_notices", "_omissions", "_refounding_height",
+        "_rotation", "_scheduled", "_settled_at", "_undecided", "expected_events", "suspensions",
     )  # fmt: skip
 
-    def __init__(self, constitution: Constitution, law: str = "", calendar: LedgerCalendar = NO_DATES) -> None:
+    def __init__(self, constitution: Constitution, calendar: LedgerCalendar = NO_DATES) -> None:
         self._constitution = RulesInForce.from_constitution(constitution)
         self._calendar = calendar
-        self._has_named_changes = True
-        self._has_severability = True
         self._omissions = Omissions()
         model = constitution.model
         turn_us = model.turn_us if isinstance(model, RotatingChair | PluginRule) else 0
         self._rotation = Rotation(self._constitution.turn_order, turn_us) if turn_us else None
-        self._next_law = law
         self._refounding_height: Height | None = None
         self._scheduled: list[tuple[Micros, str, Content]] = []
         """The decisions and notices that wait, by the time at which they are due."""
@@ -166,8 +160,6 @@ class BallotRecount:
         self._adopted = own_decisions
         self._settle(height, at, at)
         self._settled_at = at
-        self._has_named_changes = True
-        self._has_severability = True
 
     def _list_deadlines_until(self, at: Micros) -> list[Micros]:
         deadlines = [self._motions[name].closes_at_us for name in self._undecided]
@@ -226,8 +218,8 @@ class BallotRecount:
         causes: dict[str, bool] = {}
         if motion.open_for_us:
             rule = self._constitution.get_rule(KIND_OF[type(motion.content)])
-            earliest_close = self._find_period_end(at, rule.min_period_us)
-            causes["period-too-short"] = self._find_period_end(at, motion.open_for_us) < earliest_close
+            earliest_close = find_period_end(self._calendar, at, rule.min_period_us)
+            causes["period-too-short"] = find_period_end(self._calendar, at, motion.open_for_us) < earliest_close
         if isinstance(motion, DatedMotion):
             causes["date-impossible"] = not (self._calendar.has_dates(at) and is_ordinal(motion.in_force_on))
         return causes
@@ -272,17 +264,14 @@ class BallotRecount:
             self._record_ballot(act, event, at)
         elif isinstance(act, Notice):
             self._notices.add(act.name)
-            due_at = self._find_period_end(at, self._constitution.get_rule(GENERAL_RULE).notice_us)
+            due_at = find_period_end(self._calendar, at, self._constitution.get_rule(GENERAL_RULE).notice_us)
             self._schedule(act.name, ExpelOffice(event.signer), event.height, due_at, is_notice=True)
         elif self._find_due_time(act.motion) is None:
             motion = self._motions[act.motion]
-            # From 2027-05 on, a vote whose time is over is closed by the end of the block.
+            # A vote whose time is over is closed by the end of the block.
             if at < motion.closes_at_us:
                 motion.is_closed = True
                 self._close_if_expired(act.motion, event.height, at)
-
-    def _find_period_end(self, at: Micros, period_us: Micros) -> Micros:
-        return find_period_end(self._calendar, at, period_us)
 
     def _open_motion(self, motion: Motion, event: EntryExecuted, at: Micros) -> None:
         kind, concerns = _get_kind_and_subject(motion.content)
@@ -290,7 +279,7 @@ class BallotRecount:
         electorate = self._constitution.build_electorate(kind, turn_start)
         self._omissions.note_motion(motion.name, motion.content, self._constitution.members)
         periods = (motion.open_for_us or electorate.rule.period_us, electorate.rule.min_period_us)
-        closes_at = max(self._find_period_end(at, period_us) for period_us in periods)
+        closes_at = max(find_period_end(self._calendar, at, period_us) for period_us in periods)
         open_motion = self._motions[motion.name] = OpenMotion(motion.content, electorate, closes_at)
         if isinstance(motion, DatedMotion):
             open_motion.in_force_at_us = self._calendar.find_start_of(date.fromordinal(motion.in_force_on))
@@ -412,8 +401,6 @@ class BallotRecount:
                 self._readmit(office, since)
             case ReadmitOffice(office) if office in self._constitution.members:
                 self._readmit(office, since)
-            case Upgrade(version):
-                self._next_law = parse_law_version(version) or self._next_law
             case _:
                 pass
         kind, concerns = _get_kind_and_subject(content)
@@ -423,7 +410,7 @@ class BallotRecount:
         if constitution.members != self._constitution.members:
             self._omissions.note_members(constitution.members)
         if self._rotation:
-            self._rotation = self._rotation.change_order(constitution.turn_order, at, keeps_turn=True)
+            self._rotation = self._rotation.change_order(constitution.turn_order, at)
         self._constitution = constitution
 
     def _refound(self, members: tuple[OfficeId, ...], since: Height, at: Micros) -> None:

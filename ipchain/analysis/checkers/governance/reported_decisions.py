@@ -52,15 +52,11 @@ class BallotRecountGuarantee:
     name: Final = "decisions-follow-from-ballots"
 
     def __init__(
-        self,
-        constitution: Constitution,
-        clock: RunClock = CONTINUOUS,
-        voting_days: VotingDays = NO_VOTING_DAYS,
-        law: str = "",
+        self, constitution: Constitution, clock: RunClock = CONTINUOUS, voting_days: VotingDays = NO_VOTING_DAYS
     ) -> None:
         self.tally = CheckTally()
         self._time = CouncilTime(clock, voting_days)
-        self._recount = BallotRecount(constitution, law, self._time.calendar)
+        self._recount = BallotRecount(constitution, self._time.calendar)
         self._height: Height = 0
         """The greatest height that any office has reported."""
         self._is_block_open = False

@@ -181,7 +181,7 @@ class RulesInForce(Struct, frozen=True):
         )
 
     def _replace_rule(self, change: ChangeRules) -> "RulesInForce | None":
-        """Replace a whole rule, as the entries of editions before 2027-05 do. No other rule follows it."""
+        """Replace a whole rule. No other rule follows it."""
         quota = _read_share((change.quota_numerator, change.quota_denominator))
         present = _read_share(change.present) if isinstance(change, ChangeRulesWithQuorum) else Fraction(0)
         rule = Rule(quota, change.quota_of, change.more_than, change.veto, change.period_us, present)

@@ -38,7 +38,6 @@ from ipchain.office.endorsements import (
     encode_endorsed_statement,
 )
 from ipchain.office.state import find_endorsable_act
-from ipchain.rights.law import parse_law_version
 from ipchain.scenario.completing.guarantees import (
     ENDORSED_AS_REQUIRED,
     SCHEMA_UNDERSTOOD,
@@ -58,7 +57,6 @@ class SettingsByBlock:
         initial_settings = scenario.governance.settings
         self.changes = [SettingsChange(initial_settings.schema, initial_settings.endorse)]
         """The changes, each with the block from which it really applies, in that order."""
-        self._has_settings = True
         self._proposed_here: set[str] = set()
         self._enacted: set[str] = set()
         self._offices = {office.code for office in scenario.offices}
@@ -76,9 +74,6 @@ class SettingsByBlock:
         if event.kind != "upgrade":
             return
 
-        if law := parse_law_version(event.concerns):
-            self._has_settings = True
-            return
         if change := parse_settings_change(event.concerns):
             requested_block = change.from_block if event.motion in self._proposed_here else 0
             self.changes.append(

@@ -145,7 +145,7 @@ def _changes_owners(act: acts.Action, case: EntryContext) -> bool:
         subject = case.decision_subject
         return act.upheld and subject is not None and subject.first.ground == "title"
     is_recordal = isinstance(act, acts.Record) and not holders.is_name_change(act)
-    return isinstance(act, acts.Assign) or is_recordal or holders.is_owner_correction(act, case.book)
+    return isinstance(act, acts.Assign) or is_recordal or holders.is_owner_correction(act)
 
 
 def _list_shown_variants(case: EntryContext) -> list[EntryContext]:

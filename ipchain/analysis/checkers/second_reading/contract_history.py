@@ -158,7 +158,7 @@ def _note_recordal(act: Dealing, case: EntryContext) -> None:
     contract = case.reading.contract
     if case.slice and contract is None:
         history.owners_at_grant[event.entry] = (case.record.owners, len(history.sales))
-    if isinstance(act, acts.Pledge) and contract is None and case.book.has_one_title:
+    if isinstance(act, acts.Pledge) and contract is None and case.resolves_scope and case.book.has_one_title:
         _note_pledgors_divisions(act, case)
     if case.first_slice:  # which has noted the contract and its recordal
         history.keys.add(contract.key if contract else event.entry)
@@ -245,7 +245,7 @@ def _note_change_of_register(history: ContractHistory, case: EntryContext) -> No
             sale.recorded_at.update(act.to)
         for contract in list_contracts(case):
             contract.may_have_lost_right = True
-    elif is_owner_correction(act, case.book):
+    elif is_owner_correction(act):
         for contract in list_contracts(case):
             if contract.key in history.keys:
                 contract.owners = ()
@@ -253,12 +253,13 @@ def _note_change_of_register(history: ContractHistory, case: EntryContext) -> No
 
 
 def divide_history(case: EntryContext, division: RightState, *, is_territorial: bool) -> None:
-    """Let a new division inherit the contracts. Up to 2027-05, a sale of classes is recorded on the parent."""
+    """Let a new division inherit the contracts. Across a link, a sale of classes is recorded on the parent."""
     history = case.record.contracts
     division.contracts = deepcopy(history)
     if history and history.sales and history.sales[-1].entry == case.event.entry:
         history.sales[-1].is_split_off = True
-        history.sales.pop()
+        if is_territorial or case.resolves_scope:
+            history.sales.pop()
 
 
 def is_recordal_outstanding(case: EntryContext) -> bool | None:

@@ -107,8 +107,7 @@ class ContractOnce(TrackedGuarantee):
     def close(self, end: Micros) -> None:
         """Check that each royalty is owed on one recordal and one right, and that no recordal made a division."""
         book = self.tracker.book
-        reason = "no-contract"
-        self.tally.untested_reason = observation_sentence(f"contract-once.{reason}")
+        self.tally.untested_reason = observation_sentence("contract-once.no-contract")
 
         charged_rights: dict[tuple[OfficeId, str], str] = {}
         for now, duty in self._duties:

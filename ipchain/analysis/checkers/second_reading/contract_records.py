@@ -131,7 +131,7 @@ class RefusedGrant(NamedTuple):
     change_count: int
     """How many changes of owner had been requested before it."""
     scoped_terms: tuple[object, ...] = ()
-    """From 2027-06, its terms with the classes of the division that it names."""
+    """Its terms with the classes of the division that it names."""
 
 
 class Sale(Struct):

@@ -224,14 +224,14 @@ def _names_its_object(act: Assign | License | Pledge) -> bool:
 
 def _has_same_object(act: Assign | License | Pledge, contract: Contract, case: EntryContext) -> bool:
     """Return whether both can concern the same thing. The whole of one division is not the whole of another."""
-    if _names_its_object(act) or (contract.right == act.right):
+    if _names_its_object(act) or (case.resolves_scope and contract.right == act.right):
         return True
     return any(contract.key in get_history(record).keys for record in _list_meant(act, case))
 
 
 def _is_for_less(act: Assign | License | Pledge, contract: Contract, case: EntryContext) -> bool:
     """Return whether the contract named only a division, and the grantor has more than that at this office."""
-    if _names_its_object(act) or not contract.right:
+    if _names_its_object(act) or not contract.right or not case.resolves_scope:
         return False
     if owner_changes.is_within(act.right, contract.right):
         return False
@@ -243,7 +243,7 @@ def _is_for_less(act: Assign | License | Pledge, contract: Contract, case: Entry
 
 def _list_meant(act: Assign | License | Pledge, case: EntryContext) -> list[RightState]:
     """List the rights that a request without classes or offices can mean."""
-    return list_named_family(act.right, case)
+    return list_named_family(act.right, case) if case.resolves_scope else [case.record]
 
 
 def _has_other_terms(act: Dealing, contract: Contract, case: EntryContext) -> bool:
@@ -260,7 +260,7 @@ def _differs(act: Dealing, contract: Contract, case: EntryContext) -> bool:
 def _was_sold_back(act: Assign, contract: Contract, case: EntryContext) -> bool:
     """Return whether a chain of later assignments leads from the buyer to the seller.
 
-    From 2027-06, it must end with one that was signed on the contract's day: after a later one, that day is past.
+    It must end with one that was signed on the contract's day: after a later one, that day is past.
     """
     if not case.book.has_one_title:
         return owner_changes.was_sold_back(act, contract.key, contract.stated_day, case)
@@ -313,8 +313,8 @@ def has_ended(act: License | Pledge, contract: Contract, case: EntryContext, day
             recordals = [recordal for recordal in recordals if (recordal.office, recordal.reference) not in standing]
         return any(_is_discharged(recordal, case) for recordal in recordals)
 
-    # From 2027-06, a licence lasts while any division has it.
-    family = list_descendants(case.original_record, case.book)
+    # A licence lasts while any division has it.
+    family = list_descendants(case.original_record, case.book) if case.resolves_scope else [case.record]
     records = [record for record in family if contract.key in get_history(record).keys]
     if not recordals or not records:
         return False
@@ -330,6 +330,8 @@ def has_ended(act: License | Pledge, contract: Contract, case: EntryContext, day
 def _has_ended_with_right(contract: Contract, case: EntryContext, day: int) -> bool:
     """Return whether the right has certainly ended, by this day, for all that one recordal of a licence covers."""
     family = list_descendants(case.original_record, case.book)
+    if len(family) > 1 and not case.resolves_scope:
+        return False
     if any(record.contents_untracked_reason for record in family):
         return False
 
@@ -346,7 +348,7 @@ def _has_ended_with_right(contract: Contract, case: EntryContext, day: int) -> b
 
 
 def _find_standing_interests(case: EntryContext) -> set[tuple[OfficeId, str]]:
-    """Find the office and reference of each interest. From 2027-06, one lasts while any division has it."""
+    """Find the office and reference of each interest. One lasts while any division has it."""
     if not is_table_known(case):
         return {(interest.office, interest.reference) for interest in case.record.interests}
     return {
@@ -464,7 +466,7 @@ def _check_further_grant(
 
     # A licence also ends with the right. The ordinary rules then refuse it too.
     record = case.record
-    for member in list_descendants(case.original_record, case.book):
+    for member in list_descendants(case.original_record, case.book) if case.resolves_scope else (record,):
         for licence in member.index_licences().by_contract.get(contract.key, ()):
             offices = [code for code in licence.offices if case.book.is_live_on(member, code, case.book.ledger_day)]
             class_sets = [member.find_remaining_classes(office) for office in offices]

@@ -1,4 +1,4 @@
-"""Checks an entry against the table by office and class (`scope_table`), from the edition 2027-06.
+"""Checks an entry against the table by office and class (`scope_table`).
 
 Before the entry, its slices must cover exactly the cells of its scope. Afterwards, each division that it wrote must
 show the table's classes and owners. Functions that return a string return the sentence key of a violation, or "".

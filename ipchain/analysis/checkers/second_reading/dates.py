@@ -106,8 +106,8 @@ class PartDates(Struct):
 
     @property
     def renewal_day(self) -> int:
-        """The due date of the renewal: the last day of the term, or before the edition 2027-01 the day after it."""
-        return self.expiry_day - 1 if self.rules.counts_last_day else self.expiry_day
+        """The due date of the renewal: the last day of the term."""
+        return self.expiry_day - 1
 
     @property
     def grace_end_day(self) -> int:
@@ -139,11 +139,7 @@ class PartDates(Struct):
         self.total_term = Term(
             self.total_term.years + term.years, self.total_term.months + term.months, self.total_term.days + term.days
         )
-        if self.rules.counts_last_day:
-            new_expiry = self._find_term_end(self.term_start_day, self.total_term)
-        else:
-            new_expiry = add_term(self.expiry_day, term)
-        self.expiry_day = min(new_expiry, self.max_expiry_day)
+        self.expiry_day = min(self._find_term_end(self.term_start_day, self.total_term), self.max_expiry_day)
         self.term_count += 1
 
     def is_renewal_open(self, day: int) -> bool:
@@ -161,7 +157,7 @@ class PartDates(Struct):
 
     def _find_term_end(self, start: int, term: Term | None) -> int:
         law = self.rules
-        return find_day_after_term(start, term, ends=law.ends) if law.counts_last_day else add_term(start, term)
+        return find_day_after_term(start, term, ends=law.ends)
 
     def find_dependent_end_day(self, day: int) -> int:
         """Return when it ends with its international registration or its last class, as known on `day`, or `NEVER`."""
@@ -218,7 +214,6 @@ class InternationalRegistration(Struct):
     is_filed_at_wipo: bool
     independence_day: int
     renunciation_day: int = NEVER
-    falls_with_last_class: bool = False
     divided_classes: frozenset[int] = frozenset()
     """Its classes, if another right holds the basis. It falls once the basis has lost them all."""
     basis_losses: dict[int, tuple[int, int]] = {}

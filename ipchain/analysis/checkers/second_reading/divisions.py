@@ -22,7 +22,7 @@ _ACTS_ON_SCOPE: Final = (
 
 
 def list_family(act: acts.Action, case: EntryContext) -> list[RightState]:
-    """List the right that the act names, then all that were split off it. Empty if the law ignores divisions."""
+    """List the right that the act names, then all that were split off it. Empty if there is no such right."""
     named_record = case.book.records.get(act.right)
     if named_record is None:
         return []
@@ -39,7 +39,7 @@ def is_misdirected(act: acts.Action, case: EntryContext) -> bool:
         # A licence of several divisions has its account in one, which need not lie below the named right.
         return act.right.partition("/")[0] != case.original_record.name
     is_redirected = case.event.right != act.right
-    if is_redirected and not (case.event.right.startswith(f"{act.right}/")):
+    if is_redirected and not case.event.right.startswith(f"{act.right}/"):
         return True
     family = list_family(act, case)
     if any(member.contents_untracked_reason for member in family):

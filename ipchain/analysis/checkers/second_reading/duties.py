@@ -120,9 +120,8 @@ class Fee(Struct):
             return
         if owed_while == "protected" and timeline.grant_day >= NEVER:
             return
-        is_kept_by_renewal = timeline.has_international_term
-        if is_kept_by_renewal and self.fact_path.endswith(".annual-fee"):
-            return
+        if timeline.has_international_term and self.fact_path.endswith(".annual-fee"):
+            return  # its renewal keeps it in force
 
         numbers = count() if interval else range(len(listed_terms))
         for number in numbers:

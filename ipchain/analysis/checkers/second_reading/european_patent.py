@@ -1,4 +1,4 @@
-"""Tracks a granted European patent in its states, since the edition 2027-07.
+"""Tracks a granted European patent in its states.
 
 A validated part is a national patent with the European dates (EPC Art. 2(2), 63, 64, 66), so the national rules judge
 it. Only opposition and revocation stay with the EPO (Art. 68, 99, 105a). A sale for some states moves their parts into

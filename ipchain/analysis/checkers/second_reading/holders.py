@@ -29,8 +29,8 @@ from ipchain.rights import actions as acts
 _TREATY_ROUTES = ("madrid", "hague")
 
 
-def is_owner_correction(act: acts.Action | None, book: RecordBook) -> bool:
-    """Return whether the act asks to correct an owner, under a law that allows that."""
+def is_owner_correction(act: acts.Action | None) -> bool:
+    """Return whether the act asks to correct an owner."""
     return isinstance(act, acts.Correct) and act.field == "owner"
 
 

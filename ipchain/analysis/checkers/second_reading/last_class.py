@@ -1,4 +1,4 @@
-"""Tracks what ends with its last Nice class, since the edition 2027-06: a part, and an opposition to it.
+"""Tracks what ends with its last Nice class: a part, and an opposition to it.
 
 One entry can take that class in other registers and other divisions too: at WIPO, with the basic mark, or by a sale.
 """

@@ -1,7 +1,7 @@
 """Calendar arithmetic for the checkers, written independently of the registers' own. Days are date ordinals.
 
-The end of a period or term is given as the first day on which it is over. Since the edition 2027-01 of the law, both
-include their last day, and a deadline is extended while the office is closed.
+The end of a period or term is given as the first day on which it is over. Both include their last day, and a
+deadline is extended while the office is closed.
 """
 
 from calendar import monthrange
@@ -33,10 +33,10 @@ def add_term(day: int, term: Term | None) -> int:
     return min(end.toordinal() + term.days, NEVER - 1)
 
 
-def find_day_after_period(day: int, length: Term | None, closing: ClosingDays | None) -> int:
-    """Return the first day that is too late for an act with a time limit. `closing` is None under older editions."""
+def find_day_after_period(day: int, length: Term | None, closing: ClosingDays) -> int:
+    """Return the first day that is too late for an act with a time limit."""
     last_day = add_term(day, length)
-    if closing is None or last_day >= NEVER - 1:
+    if last_day >= NEVER - 1:
         return last_day
 
     while last_day < NEVER - 2:
@@ -53,13 +53,13 @@ def get_priority_period(kind: str) -> Term:
     return Term(months=_PRIORITY_MONTHS.get(kind, 0))
 
 
-def find_day_after_priority_period(first_filed: int, kind: str, closing: ClosingDays | None) -> int:
-    """Return the first day after the priority period, which includes its last day under every edition."""
-    return find_day_after_period(first_filed, get_priority_period(kind), closing or ClosingDays())
+def find_day_after_priority_period(first_filed: int, kind: str, closing: ClosingDays) -> int:
+    """Return the first day after the priority period."""
+    return find_day_after_period(first_filed, get_priority_period(kind), closing)
 
 
 def find_day_after_term(day: int, length: Term | None, *, ends: str = "anniversary") -> int:
-    """Return the first day after a term of protection, as counted since the edition 2027-01.
+    """Return the first day after a term of protection.
 
     `ends` names the term's last day: the `anniversary`, the `day-before` it, or its `month-end` or `year-end`.
     """

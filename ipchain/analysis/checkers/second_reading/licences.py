@@ -184,7 +184,7 @@ def note_published_licence(
     begins = foreign_licence.begins_on.toordinal()
     entry_day = foreign_licence.on_record_from.toordinal()
     licence = GrantedLicence(foreign_licence.office, act, begins, until, None, scope.offices, entry_day, act.right)
-    licences.append(_attach_to_parent(licences, licence, scope, takes_longest=True) if parent else licence)
+    licences.append(_attach_to_parent(licences, licence, scope) if parent else licence)
 
 
 def note_recognised_licence(
@@ -206,7 +206,7 @@ def note_recognised_licence(
     start_day = min(terms.begins_on, day)
     licence = GrantedLicence(office, act, start_day, terms.until or NEVER, None, scope.offices, day, act.right)
     if terms.is_sublicence:
-        licence = _attach_to_parent(licences, licence, scope, takes_longest=True)
+        licence = _attach_to_parent(licences, licence, scope)
     licences.append(licence)
 
 
@@ -222,9 +222,9 @@ def _build_act(terms: Licence | LicenceTerms, territory: tuple[OfficeId, ...]) -
 
 
 def _attach_to_parent(
-    licences: Sequence[GrantedLicence], sublicence: GrantedLicence, scope: LicenceScope, *, takes_longest: bool
+    licences: Sequence[GrantedLicence], sublicence: GrantedLicence, scope: LicenceScope
 ) -> GrantedLicence:
-    """Attach another ledger's sub-licence to the first or longest licence that covers it and has not ended."""
+    """Attach another ledger's sub-licence to the longest licence that covers it and has not ended."""
     indices = [
         index
         for index, head in enumerate(licences)
@@ -236,8 +236,7 @@ def _attach_to_parent(
         is_long_enough = sublicence.end_day <= head.end_day
         return is_long_enough, head.start_day <= sublicence.start_day, head.end_day, head.office == sublicence.office
 
-    indices.sort(key=list_merits, reverse=True)
-    return sublicence._replace(parent_index=indices[0] if indices else None)
+    return sublicence._replace(parent_index=max(indices, key=list_merits, default=None))
 
 
 def classes_overlap(goods: Sequence[int], other_goods: Sequence[int]) -> bool:

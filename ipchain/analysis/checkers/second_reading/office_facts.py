@@ -21,7 +21,6 @@ class PeriodRules(Struct, frozen=True):
     is the event that starts the term; None where the law is unknown, so that no term begins. `ends` gives the last day
     of a term, such as `anniversary` or `month-end`. `renewal_opens` is how long before expiry a renewal is accepted.
     `most` is the maximum duration of protection, and `at_least` the minimum duration after registration.
-    `closing_days` is None before the edition 2027-01 of the law.
     """
 
     opposition_mode: OppositionMode
@@ -33,14 +32,9 @@ class PeriodRules(Struct, frozen=True):
     renewal_opens: Term | None
     grace: Term | None
     most: Term | None
-    closing_days: ClosingDays | None
+    closing_days: ClosingDays
     is_examined: bool
     at_least: Term | None = None
-
-    @property
-    def counts_last_day(self) -> bool:
-        """Whether periods include their last day."""
-        return self.closing_days is not None
 
     def __deepcopy__(self, _memo: object) -> "PeriodRules":
         return self
@@ -51,7 +45,7 @@ class OfficeFacts(NamedTuple):
 
     profile: LegalProfile
     rules_by_kind: Mapping[Kind, PeriodRules]
-    closing_days: ClosingDays | None
+    closing_days: ClosingDays
     transitional_values: Mapping[str, Any] = MappingProxyType({})
     """The values of transitional law that override the current ones, by their path in the profile."""
 

@@ -451,7 +451,7 @@ def _build_requests(change: OwnerChange, family: list[RightState], case: EntryCo
             return None
         sales = _cut_sale(act, scope.cells, table, case) if scope.is_held else []
         sales.sort(key=lambda sale: sale.right not in change.divisions)  # before the other parts join them
-    elif change.is_award and case.office == WIPO:
+    elif change.is_award and case.resolves_scope and case.office == WIPO:
         name = _find_awarded_division(change, family, case)
         if not name:
             return []

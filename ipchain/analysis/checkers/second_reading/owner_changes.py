@@ -98,7 +98,7 @@ def _find_change_dated_elsewhere(act: Assign, changes: Sequence[OwnerChange], ca
 
 def _find_requested_classes(act: Assign, case: EntryContext) -> set[int]:
     named_case = replace(case, record=case.book.records.get(act.right, case.record))
-    is_resolved = case.slice or (not case.is_accepted)
+    is_resolved = case.slice or not case.is_accepted
     return set(state_scope(act, named_case if is_resolved else case).part_of)
 
 

@@ -1,4 +1,4 @@
-"""Checks that an act that binds or renames an owner reaches all its divisions in the register, from 2027-06."""
+"""Checks that an act that binds or renames an owner reaches all its divisions in the register."""
 
 from ipchain.analysis.checkers.second_reading.contract_history import list_named_family
 from ipchain.analysis.checkers.second_reading.holders import find_name, is_name_change

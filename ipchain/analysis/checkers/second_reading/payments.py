@@ -25,7 +25,6 @@ from ipchain.analysis.checkers.second_reading.shares import sum_shares_by_party
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import DutyShown
 from ipchain.rights.actions import EndLicence, License, Pay
-from ipchain.rights.clauses import ROYALTY_BY_CONTRACT
 from ipchain.rights.legal_profile import Kind, Term
 
 
@@ -272,8 +271,7 @@ def _compute_balance(royalty: Royalty, record: RightState, book: RecordBook, day
     if royalty.paid_amount is None or record.is_divided or None in protection_ends or not requests:
         return None
     right_ends = max(filter(None, protection_ends))
-    recordals = (other for other in requests if not other.is_extract or book.has_clause(ROYALTY_BY_CONTRACT))
-    end_days = [refused_licences.find_end_day(recordal, record) for recordal in recordals]
+    end_days = [refused_licences.find_end_day(request, record) for request in requests]
     if None in end_days:
         return None
     contract_ends = min(filter(None, end_days), default=licence.end_day)

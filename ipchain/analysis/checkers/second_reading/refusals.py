@@ -107,7 +107,7 @@ def has_rule(act: acts.Action) -> bool:
 def list_refusal_reasons(act: acts.Action, case: EntryContext) -> Reasons:
     """Yield every reason for which this entry could be refused, each with whether it applies."""
     yield from case.reading.reasons
-    if isinstance(act, acts.Correct) and holders.is_owner_correction(act, case.book):
+    if isinstance(act, acts.Correct) and holders.is_owner_correction(act):
         yield from holders.check_owner_correction(act, case)
         return
     if isinstance(act, acts.Record) and holders.is_name_change(act):

@@ -1,4 +1,4 @@
-"""Follows the licences that an office has refused, since their royalties can be owed all the same (from 2027-06).
+"""Follows the licences that an office has refused, since their royalties can be owed all the same.
 
 Not checked: a royalty whose terms were filed in several requests that are no copies, if one of them was refused.
 """

@@ -127,9 +127,6 @@ class RegisterRules(TrackedGuarantee):
         if self._deposits is not None:
             deposit_handlers: Handlers = dict.fromkeys((ContentsTried, DepositShown, StepDecided), self._check_deposit)
             self.handlers = {**self.handlers, **deposit_handlers}
-        if not all(True for profile in profiles.values()):
-            self.handlers = {}
-            self.tally.untested_reason = observation_sentence("register-rules.older-law")
         self.watches = tuple(self.handlers)
 
     def observe(self, now: Micros, event: Event) -> None:
@@ -397,7 +394,7 @@ class RegisterRules(TrackedGuarantee):
             self._check_equal(now, event, "last-day", event.day, expected_day)
 
     def _check_effect(self, now: Micros, event: EffectShown) -> None:
-        if self._book.has_links:  # editions up to 2027-05 never had this check
+        if self._book.has_links:
             return
         record = self._find_comparable_record(event.office, event.right)
         if record and self._is_final_day_known(now):

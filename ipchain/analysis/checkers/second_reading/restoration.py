@@ -30,10 +30,9 @@ def check_restoration(case: EntryContext) -> Reasons:
 
     For a live part, only its priority can be restored; where the law is unknown, that is recorded without examination.
     """
-    if not case.is_law_known and (case.state_before in LIVE_STATES):
-        return
     if case.state_before in LIVE_STATES:
-        yield from _check_priority_restoration(case)
+        if case.is_law_known:
+            yield from _check_priority_restoration(case)
         return
 
     dates = case.dates

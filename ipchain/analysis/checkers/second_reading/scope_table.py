@@ -1,7 +1,7 @@
 """The table of a divided right by office and class, and the cells of it that a request covers.
 
-The table is read off the checkers' own records. The rules are those of docs/reference/contracts.md, from the edition
-2027-06: a stated territory or class limits the scope, and an unstated one means all in which the grantor has a share.
+The table is read off the checkers' own records. The rules are those of docs/reference/contracts.md:
+a stated territory or class limits the scope, and an unstated one means all in which the grantor has a share.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence
@@ -48,7 +48,7 @@ class Scope(NamedTuple):
 
 def is_table_known(case: EntryContext) -> bool:
     """Return whether the entry's right is divided, its scope is resolved, and all its divisions are tracked."""
-    if not case.original_record.is_divided:
+    if not case.resolves_scope or not case.original_record.is_divided:
         return False
     return not any(member.contents_untracked_reason for member in list_descendants(case.original_record, case.book))
 
