@@ -21,7 +21,7 @@ from ipchain.report import progress as progress_output
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.scenario_warnings import find_transport_warnings
 from ipchain.scenario import model
-from ipchain.scenario.loader import load_for_real_time
+from ipchain.scenario.loader import load_for_real_time, load_under_newest_law
 from ipchain.simulator import runner
 from ipchain.simulator.runner import Progress, Signatures
 from ipchain.simulator.transports import Transport
@@ -219,13 +219,13 @@ async def arun(
 
 def asked_of(scenario: ScenarioInput, *, allow_code: bool = False, handed: PluginArguments = NO_PLUGINS) -> Scenario:
     """Load the scenario if necessary, and add the plugins. Raises ScenarioError, UsageError and ComputerError."""
-    match scenario:
-        case Scenario():
-            return with_handed(scenario, handed, allow_code=allow_code)
-        case model.Scenario():
-            return with_handed(Scenario(scenario), handed, allow_code=allow_code)
-        case _:
-            return load(scenario, allow_code=allow_code, **handed._asdict())
+    if not isinstance(scenario, Scenario | model.Scenario):
+        return load(scenario, allow_code=allow_code, **handed._asdict())
+    loaded = scenario if isinstance(scenario, Scenario) else Scenario(scenario)
+    value = load_under_newest_law(loaded.value)
+    if value is not loaded.value:  # it comes from a stored comparison
+        loaded = Scenario(value, allow_large=loaded.allow_large, seeds=loaded.seeds if loaded.compares else ())
+    return with_handed(loaded, handed, allow_code=allow_code)
 
 
 def _make_cancellable(stop: Event, on_progress: Callable[[Progress], None] | None) -> Callable[[Progress], None]:

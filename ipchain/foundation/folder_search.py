@@ -73,6 +73,12 @@ def is_stored_run(folder: Path) -> bool:
     return sum((folder / name).is_file() for name in ("provenance.json", "scenario.resolved.yaml", "summary.json")) > 1
 
 
+def is_in_stored_run(file: Path) -> bool:
+    """Return whether this file belongs to the output folder of a run or comparison."""
+    is_file = os.path.isfile(file)  # noqa: PTH113 - `Path.is_file` fails on a name that is too long
+    return is_file and any(map(is_stored_run, file.resolve().parents[:3]))
+
+
 def is_archive(file: Path) -> bool:
     """Return whether this file has the content or the suffix of a ZIP file."""
     if not file.is_file():

@@ -11,7 +11,7 @@ from typing import Final, TypeVar
 from ipchain.consensus.catalogue import Settings, model_of
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.governance.constitution import Constitution
-from ipchain.rights.clauses import EDITION_2026
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.legal_profile import (
     Confidence,
     Effect,
@@ -95,7 +95,6 @@ def generate_scenario(
         tags=(),
         language="en",
         calendar=_START_DATE,
-        law=EDITION_2026,
         seed=seed,
         duration_us=duration_us,
         offices=tuple(_build_office(code) for code in offices),
@@ -125,7 +124,7 @@ def _build_office(code: OfficeId) -> OfficeProfile:
         latitude_udeg=0,
         longitude_udeg=0,
         time_zone="Etc/UTC",
-        legal=_build_neutral_law(code),
+        legal=_build_neutral_law(code).under(NEWEST_EDITION),
         invented=True,
     )
 
