@@ -15,7 +15,6 @@ from typing import Final
 
 from ipchain.consensus.catalogue import MODELS
 from ipchain.consensus.core import Message, Record
-from ipchain.consensus.labels import RECORD_IDS, find_message_id, get_record_id
 from ipchain.consensus.plugin_core import PluginRecord
 from ipchain.errors import UsageError
 from ipchain.foundation.names import OfficeId
@@ -38,7 +37,7 @@ def list_failpoints(*protocols: str) -> tuple[str, ...]:
     )
     steps = (
         *STEP_FAILPOINTS,
-        *(f"keep-{get_record_id(kind)}" for kind in records),
+        *(f"keep-{kind.__name__}" for kind in records),
         *(f"say-{kind.__name__}" for kind in messages),
     )
     return tuple(f"{side}-{step}" for step in steps for side in ("before", "after"))
@@ -51,12 +50,6 @@ _SEND_DELAY_S: Final = 0.02
 """How long the event loop gets to send a message before the process is killed."""
 
 
-def _replace_label_by_id(name: str) -> str:
-    """Spell a failpoint with the id of its message or record, if it has the label or the class name."""
-    prefix, separator, label = name.rpartition("-")
-    return prefix + separator + (find_message_id(label) or RECORD_IDS.get(label, label))
-
-
 class Failpoint:
     """A failpoint with an optional count: `before-keep-HardState` or `before-keep-HardState:3`.
 
@@ -64,8 +57,7 @@ class Failpoint:
     """
 
     def __init__(self, text: str) -> None:
-        name, _, times = text.partition(":")
-        self._name = _replace_label_by_id(name)
+        self._name, _, times = text.partition(":")
         if self._name not in FAILPOINT_NAMES or not (times or "0").isdecimal():
             raise UsageError(f"there is no place '{text}' to fail at; there are: {', '.join(FAILPOINT_NAMES)}")
         self._passes_left = int(times or "0")
@@ -101,7 +93,7 @@ class FailpointWriter:
 
     def write(self, records: Sequence[Record], written: OnWritten) -> None:
         """Write the records, unless the failpoint kills the process."""
-        kinds = [get_record_id(type(record)) for record in records]
+        kinds = [type(record).__name__ for record in records]
         for kind in kinds:
             self._failpoint.reach(f"before-keep-{kind}")
         self._writer.write(records, partial(self._written, kinds, written))

@@ -8,6 +8,7 @@ from ipchain.scenario.model import Scenario
 from ipchain.scenario.plugins.naming import mark_known_plugins
 from ipchain.scenario.reading.binding import Key, KeyGroup, Scalar
 from ipchain.scenario.reading.corrections import apply_corrections
+from ipchain.scenario.reading.message_kinds import translate_message_kinds
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import read_typed_values
 from ipchain.scenario.sections.comparison import Compared, parse_compared
@@ -24,7 +25,7 @@ def look_up_metric(text: str, scenario: Scenario) -> Compared | Problem:
     top = None
     if tree is not None and not has_errors(problems):
         tree = apply_corrections(mark_known_plugins(tree, scenario.plugins), report, _SHAPE)
-        top = read_typed_values(tree, _SHAPE, report)
+        top = read_typed_values(translate_message_kinds(tree, scenario.plugins), _SHAPE, report)
 
     leaf = top.get_scalar("metric") if top else None
     compared = parse_compared(leaf, report)

@@ -1,7 +1,7 @@
 """Kill a real office at each failpoint, and check that nothing is lost.
 
     python -m tests.campaigns.failpoints raft
-    python -m tests.campaigns.failpoints pbft after-keep-Prepared before-say-CommitVote
+    python -m tests.campaigns.failpoints pbft after-keep-PreparedRecord before-say-Commit
 
 One network serves all failpoints. For each, one office starts with the failpoint set, and entries are submitted
 everywhere. If it is not reached soon, the leader is paused to force a leader change. After the crash the office

@@ -121,7 +121,7 @@ EXCUSING_CODES = TIMEOUT_CODES | {"W610", "W614"}
 """The warnings about timeouts and overload."""
 
 REPEATING_KINDS = frozenset(
-    ("Status", "Heartbeat", "HeartbeatReply", "AppendAccepted", "Held", "PreVote", "PreVoteReply", "RelayProbe")
+    ("Status", "Heartbeat", "HeartbeatReply", "AppendAccepted", "Ack", "PreVote", "PreVoteReply", "RelayProbe")
 )
 """Messages that report a state, and so may equal an earlier one."""
 

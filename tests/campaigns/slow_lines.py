@@ -27,7 +27,7 @@ from ipchain.node.local_network.state import require_state
 from ipchain.node.task_group import run_until_one_ends
 from ipchain.rights.actions import Register
 
-SUSPICIONS = {"PreVote", "RequestVote", "ViewChange", "Timeout", "GiveUp"}
+SUSPICIONS = {"PreVote", "RequestVote", "ViewChange", "Timeout", "TurnTimeout"}
 SEGMENT_BYTES = 1400
 
 

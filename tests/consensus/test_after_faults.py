@@ -36,7 +36,7 @@ SAMPLE = (
     ("tendermint", "skew/behind", 1),
     ("tendermint", "duplicate/all", 2),
     ("authority", "partition/isolate", 3),
-    ("authority", "lose/all", 3),  # the first signer of a lap misses GiveUps
+    ("authority", "lose/all", 3),  # the first signer of a lap misses TurnTimeouts
     ("authority", "slow/one", 1),
     ("authority", "clog/one", 3),
     ("hub", "reorder/all", 1),

@@ -134,7 +134,7 @@ def test_an_office_that_restarts_during_the_block_interval_waits_for_its_end(pro
         faults=[{"at": "5 s", "for": "1 s", "crash": "JP"}],
     )
     kinds = {event.kind for _, event in result.trace.only(Sent)}
-    assert not kinds & {"ViewChange", "Timeout", "GiveUp"}
+    assert not kinds & {"ViewChange", "Timeout", "TurnTimeout"}
     assert result.request_counts.pending == 0
 
 

@@ -9,7 +9,7 @@ import pytest
 from msgspec.structs import replace
 
 from ipchain.consensus.authority.core import AuthorityCore
-from ipchain.consensus.authority.messages import Signed
+from ipchain.consensus.authority.messages import SignedBlock
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.core import Commit
 from ipchain.consensus.hotstuff import messages as hotstuff
@@ -211,7 +211,7 @@ def w15():
 def w16():
     """A new primary is about to use a sequence twice; its safety kernel stops it."""
     net = pbft_network.Net().start()
-    net.fate = losing(lambda _sender, _receiver, message: type(message) is pbft.CommitVote and message.view == 0)
+    net.fate = losing(lambda _sender, _receiver, message: type(message) is pbft.Commit and message.view == 0)
     net.submit(1).run(SECOND // 10)
     net.crash(QA)
     assert decides(net.submit(2), 1, 2, among=(QB, QC, QD))
@@ -338,7 +338,9 @@ def w26():
     cluster.file(AB, AC, entry=cluster.entry(1))
     while not cluster.places[AB].core._replica.chain.blocks:
         assert cluster.now < 60 * SECOND, "AB signs no block of its own"
-        cluster.pass_time(100 * MILLISECOND, lambda sender, _, message: sender != AA and type(message) is not Signed)
+        cluster.pass_time(
+            100 * MILLISECOND, lambda sender, _, message: sender != AA and type(message) is not SignedBlock
+        )
     cluster.crash(AC)
     cluster.pass_time(8 * SECOND)
     assert cluster.all_done(1, among=(AA, AB))

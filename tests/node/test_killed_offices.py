@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.consensus.pbft.messages import CommitVote
+from ipchain.consensus.pbft.messages import Commit
 from ipchain.consensus.raft.messages import RequestVoteReply
 from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, derive_simulated_seed
 from ipchain.identity.roster import Member, Membership
@@ -46,7 +46,7 @@ def test_a_ledger_without_its_last_entries_would_be_noticed(killed, monkeypatch)
     ("protocol", "first", "second", "recipients"),
     [
         ("raft", RequestVoteReply(3, granted=True), RequestVoteReply(3, granted=True), ("RU", "AU")),
-        ("pbft", CommitVote(1, 5, bytes(32), bytes(64)), CommitVote(1, 5, b"\1" * 32, bytes(64)), (None, None)),
+        ("pbft", Commit(1, 5, bytes(32), bytes(64)), Commit(1, 5, b"\1" * 32, bytes(64)), (None, None)),
     ],
 )
 def test_an_office_that_votes_in_two_ways_is_noticed(protocol, first, second, recipients):

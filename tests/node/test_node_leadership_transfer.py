@@ -6,7 +6,7 @@ import signal
 import pytest
 
 from ipchain.consensus.core import CoreStatus
-from ipchain.consensus.raft.messages import StandNow
+from ipchain.consensus.raft.messages import TimeoutNow
 from ipchain.node.node import build_leadership_transfer
 from tests.support.node.node_network import open_network, until
 
@@ -19,8 +19,8 @@ LONGER_THAN_THIS_TEST = "{model: raft, first_leader: AU, heartbeat: 1 s, electio
 @pytest.mark.parametrize(
     ("gone", "leader", "me", "protocol", "wish"),
     [
-        ("AU", "AU", "EM", "raft", StandNow(7)),
-        ("RU", "RU", "AU", "raft", StandNow(7)),
+        ("AU", "AU", "EM", "raft", TimeoutNow(7)),
+        ("RU", "RU", "AU", "raft", TimeoutNow(7)),
         ("AU", "AU", "RU", "raft", None),
         ("RU", "AU", "EM", "raft", None),
         ("AU", None, "EM", "raft", None),

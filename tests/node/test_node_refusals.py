@@ -124,7 +124,7 @@ def test_a_place_to_fail_that_there_is_not_is_told_with_those_there_are(network,
 
 def test_there_are_places_before_and_after_every_record_and_message():
     assert len(FAILPOINT_NAMES) > 60
-    assert {"after-keep-Prepared", "before-say-CommitVote", "after-answer"} <= set(FAILPOINT_NAMES)
+    assert {"after-keep-PreparedRecord", "before-say-Commit", "after-answer"} <= set(FAILPOINT_NAMES)
 
 
 def test_a_place_is_passed_as_often_as_told(monkeypatch):

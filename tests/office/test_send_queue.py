@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from ipchain.consensus.hub.messages import Held
+from ipchain.consensus.hub.messages import Ack
 from ipchain.consensus.raft.messages import AppendEntries, Entry, Heartbeat
 from ipchain.foundation.names import SECOND
 from ipchain.ledger.transaction import SignedTransaction
@@ -28,7 +28,7 @@ def relay(*entries):
 
 
 def block(number, traffic=Traffic.CONSENSUS):
-    return prepare_outgoing(Held(number), traffic)
+    return prepare_outgoing(Ack(number), traffic)
 
 
 def append(previous_index, count):
@@ -49,7 +49,7 @@ def drain(queue, max_relay_bytes=NO_LIMIT):
 
 def test_heartbeats_overtake_but_entries_and_large_messages_do_not():
     assert may_overtake(Heartbeat(1, 1, 0, 0), 10)
-    assert not may_overtake(Held(1), 1025)
+    assert not may_overtake(Ack(1), 1025)
     assert not may_overtake(Relay(()), 10)
     assert not may_overtake(append(0, 0).message, 10)
 

@@ -74,7 +74,7 @@ def list_phases(diagram):
 
 def test_a_pbft_round_has_the_messages_of_the_paper():
     diagram = find_diagram(run_filing())
-    assert list_phases(diagram) == [("Relay", 3, 0), ("PrePrepare", 3, 0), ("Prepare", 9, 0), ("CommitVote", 12, 0)]
+    assert list_phases(diagram) == [("Relay", 3, 0), ("PrePrepare", 3, 0), ("Prepare", 9, 0), ("Commit", 12, 0)]
     assert re.match(r"Messages of step 1 Committed after \d+ ms\. 27 of the", read_caption(diagram))
 
 
@@ -88,7 +88,7 @@ def test_the_demo_opens_with_the_step_asked_about_and_its_view_change(transport)
     assert step.step == "assignment"
     assert list_phases(step) == [
         ("Relay", 3, 1), ("ViewChange", 9, 3), ("NewView", 3, 1),
-        ("PrePrepare", 3, 1), ("Prepare", 6, 2), ("CommitVote", 9, 3),
+        ("PrePrepare", 3, 1), ("Prepare", 6, 2), ("Commit", 9, 3),
     ]  # fmt: skip
     assert pattern("phases.waited", event=wording("phases.a-view-change")).search(read_caption(step))
     assert step.lanes[0].outage == "down"
@@ -170,7 +170,7 @@ def test_many_offices_share_a_lane_but_keep_their_counts():
     result = run_filing(faults="{at: 2 s, crash: leader}", offices="[AU, BR, CA, CN, EM, GB, JP, KR, SG, US]")
     diagram = find_diagram(result)
     assert [(lane.office, lane.size) for lane in diagram.lanes] == [("AU", 1), ("BR", 1), ("JP", 1), ("", 7)]
-    assert list_phases(diagram)[-1] == ("CommitVote", 81, 9)
+    assert list_phases(diagram)[-1] == ("Commit", 81, 9)
 
 
 def test_a_step_without_a_quorum_is_pending():
@@ -250,7 +250,7 @@ def test_a_packed_trace_gives_the_same_diagrams_and_is_unpacked_only_where_neede
 def test_of_too_many_messages_the_last_are_shown_with_their_period(monkeypatch):
     monkeypatch.setattr(phase_messages, "MAX_PERIOD_MESSAGES", 20)
     diagram = find_diagram(run_filing(faults=CRASH))
-    assert diagram.phases[-1].kind == "CommitVote"
+    assert diagram.phases[-1].kind == "Commit"
     assert re.match(r"Messages during step 1 .* messages from 0:07 to 0:07$", read_caption(diagram))
 
 
@@ -339,7 +339,7 @@ def change_last_lane(diagram, **fields):
 PLANTED_BUGS = {
     "arrow: no PrePrepare": lambda diagram: change_arrow(diagram, "PrePrepare", -1, sender=2),
     "arrow: no Prepare": lambda diagram: change_arrow(diagram, "Prepare", 0, lost=0),
-    "loss: no Commit": lambda diagram: change_arrow(diagram, "CommitVote", -1, lost=1),
+    "loss: no Commit": lambda diagram: change_arrow(diagram, "Commit", -1, lost=1),
     "count: Relay": lambda diagram: change_arrow(diagram, "Relay", -1, sent=2),
     "arrow: US altered": lambda diagram: change_arrow(diagram, "Prepare", -1, is_altered=True),
     "arrow: Prepare is missing": lambda diagram: change_phase(

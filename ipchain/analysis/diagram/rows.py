@@ -10,9 +10,6 @@ from functools import reduce
 from itertools import accumulate
 from typing import Final
 
-from msgspec import UNSET
-
-from ipchain.analysis.diagram.fields import get_opaque_description
 from ipchain.analysis.diagram.model import (
     ACTS,
     DOWN,
@@ -22,11 +19,10 @@ from ipchain.analysis.diagram.model import (
     Row,
     diagram_sentence,
 )
-from ipchain.analysis.diagram.recording import DiagramEvent, MessageRecording, SentMessage, unwrap_message
+from ipchain.analysis.diagram.recording import DiagramEvent, MessageRecording, SentMessage
 from ipchain.analysis.diagram.relevance import RowRank
 from ipchain.analysis.diagram.row_text import DraftRow, FaultDescriber, RowWriter, choose_stronger_mark
 from ipchain.analysis.diagram.selection import DiagramSelection
-from ipchain.consensus.labels import label_message_id
 from ipchain.consensus.model import RoundWord
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import (
@@ -97,20 +93,7 @@ def build_diagram(
         lanes=(*lanes, _OTHER_OFFICES_LANE) if has_others else tuple(lanes),
         rows=tuple(rows),
         notes=tuple(map(localize_printable, notes)),
-        unlabelled_ids=_list_clashing_ids(recording) or UNSET,
     )
-
-
-def _list_clashing_ids(recording: MessageRecording) -> tuple[str, ...]:
-    """List the ids of a plugin's messages under which a built-in message has a label."""
-    messages = (unwrap_message(entry.message) for entry in recording.entries if isinstance(entry, SentMessage))
-    plugin_ids = set()
-    for message in messages:
-        if description := get_opaque_description(message):
-            plugin_ids.add(description.partition(" ")[0])
-        elif not type(message).__module__.startswith("ipchain.consensus."):
-            plugin_ids.add(type(message).__name__)
-    return tuple(sorted(kind for kind in plugin_ids if label_message_id(kind) != kind))
 
 
 def localize_printable(sentence: str) -> LocalizedText:

@@ -10,7 +10,14 @@ from itertools import pairwise
 from math import ceil
 
 from ipchain.consensus.audit.auditor import Auditor, BrokenRule, GroundTruth, require
-from ipchain.consensus.authority.messages import FinalityProof, ForwardedGiveUp, GiveUp, Header, Signed, TurnRecord
+from ipchain.consensus.authority.messages import (
+    FinalityProof,
+    ForwardedTimeout,
+    Header,
+    SignedBlock,
+    TurnRecord,
+    TurnTimeout,
+)
 from ipchain.consensus.authority.rotation import LAP
 from ipchain.consensus.authority.settings import RESEND, TURN, AuthoritySettings
 from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Record
@@ -18,14 +25,14 @@ from ipchain.foundation.names import Digest, OfficeId
 
 
 class AuthorityAuditor(Auditor):
-    """Rebuilds the office's block tree, and checks its blocks, its GiveUp messages and its fork choice against it."""
+    """Rebuilds the office's block tree, and checks its blocks, its timeouts and its fork choice against it."""
 
     def __init__(self, context: CoreContext, circumstances: GroundTruth, settings: AuthoritySettings) -> None:
         super().__init__(context, circumstances)
         self._settings = settings
         self._last_closed_turn = 0
         """The last turn that the office signed or gave up."""
-        self._stored_statements: set[Digest | GiveUp] = set()
+        self._stored_statements: set[Digest | TurnTimeout] = set()
         self._headers: dict[Digest, Header] = {}
         self._begin_epoch()
         proof = context.history.decision(self.height)[1] if self.height else None
@@ -39,10 +46,10 @@ class AuthorityAuditor(Auditor):
         """The latest turn of any chain that the office must have."""
         self._chained_blocks: set[Digest] = set()
         """The blocks of the chains that the office must have."""
-        self._received_give_ups: set[tuple[OfficeId, GiveUp]] = set()
+        self._received_give_ups: set[tuple[OfficeId, TurnTimeout]] = set()
 
     def apply_record(self, record: Record) -> None:
-        """Apply the record of a block that the office signed, or of its GiveUp."""
+        """Apply the record of a block that the office signed, or of its TurnTimeout."""
         if type(record) is not TurnRecord:
             return
         self._headers |= {block.header.name: block.header for block in record.blocks}
@@ -63,25 +70,25 @@ class AuthorityAuditor(Auditor):
             self._chained_blocks.update((head_name, *(block.header.name for block in record.blocks)))
 
     def begin_input(self) -> None:
-        """Record a received block or GiveUp."""
+        """Record a received block or TurnTimeout."""
         if self.context.roster.at(self.height) is not self._members:
             self._begin_epoch()
         if self.is_start and self._root is not None:
             self._move_root(self._root)
 
         message = self.message
-        if type(message) is Signed:
+        if type(message) is SignedBlock:
             header = self._headers[message.header.name] = message.header
             if header.parent in self._chained_blocks and header.epoch == self._epoch and not self.has_rejected_input:
                 self._chained_blocks.add(header.name)
                 self._head_turn = max(self._head_turn, header.turn)
-        elif type(message) is GiveUp and message.epoch == self._epoch and self.sender in self._members:
+        elif type(message) is TurnTimeout and message.epoch == self._epoch and self.sender in self._members:
             self._received_give_ups.add((self.sender, message))
-        elif type(message) is ForwardedGiveUp and message.give_up.epoch == self._epoch and not self.has_rejected_input:
+        elif type(message) is ForwardedTimeout and message.give_up.epoch == self._epoch and not self.has_rejected_input:
             self._received_give_ups.add((message.office, message.give_up))
 
     def check_record(self, record: Record) -> None:
-        """Check a block that the office signs, or its GiveUp."""
+        """Check a block that the office signs, or its TurnTimeout."""
         if not isinstance(record, TurnRecord):
             return
         if record.gave_up:
@@ -112,11 +119,11 @@ class AuthorityAuditor(Auditor):
             ancestor = self._headers.get(ancestor.parent)
 
     def check_message(self, to: OfficeId | None, message: Message) -> None:
-        """Check that the office stored its own blocks and GiveUps before sending, and received those it forwards."""
-        if type(message) is GiveUp or (type(message) is Signed and message.header.signer == self.me):
-            statement = message if isinstance(message, GiveUp) else message.header.name
+        """Check that the office stored its own blocks and timeouts before sending, and received those it forwards."""
+        if type(message) is TurnTimeout or (type(message) is SignedBlock and message.header.signer == self.me):
+            statement = message if isinstance(message, TurnTimeout) else message.header.name
             require(statement in self._stored_statements, "authority.statement-is-durable")
-        elif type(message) is ForwardedGiveUp:
+        elif type(message) is ForwardedTimeout:
             was_received = (message.office, message.give_up) in self._received_give_ups
             require(was_received, "authority.forwards-what-it-received")
 

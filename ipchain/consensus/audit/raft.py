@@ -20,11 +20,10 @@ from ipchain.consensus.raft.messages import (
     AppendEntries,
     AppendRefused,
     ChangeEntry,
-    ClaimLead,
+    EntriesRequest,
     HardState,
     Heartbeat,
     HeartbeatReply,
-    LedgerWanted,
     LogEntry,
     LogRecord,
     NewStoreVote,
@@ -34,7 +33,8 @@ from ipchain.consensus.raft.messages import (
     ReadIndexReply,
     RequestVote,
     RequestVoteReply,
-    StandNow,
+    TimeoutNow,
+    TransferRequestVote,
 )
 from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.raft.state import HANDOVER, HEARTBEAT, QUORUM
@@ -220,11 +220,11 @@ class RaftAuditor(Auditor):
                 state.acknowledged_heartbeats[sender] = message.beat
             self._confirm_own_reads()
 
-    def _on_refusal(self, message: AppendRefused | LedgerWanted) -> None:
+    def _on_refusal(self, message: AppendRefused | EntriesRequest) -> None:
         self._required_term = message.term
         if not self._is_leader or message.term != self._term:
             return
-        if type(message) is LedgerWanted:
+        if type(message) is EntriesRequest:
             self._term_state.match_indexes[self.sender] = 0
         else:
             self._term_state.responsive_followers.add(self.sender)
@@ -236,7 +236,7 @@ class RaftAuditor(Auditor):
                 first_index = self._term_state.first_index
                 self._read_indexes[reference] = min(first_index, self._read_indexes.get(reference, first_index))
 
-    def _on_vote_request(self, message: PreVote | RequestVote | ClaimLead) -> None:
+    def _on_vote_request(self, message: PreVote | RequestVote | TransferRequestVote) -> None:
         """Work out whether the office must grant this vote or pre-vote, refuse it, or may ignore it."""
         if message.term < self._term:
             self._must_answer = True
@@ -276,7 +276,7 @@ class RaftAuditor(Auditor):
             marked_voters.add(self.sender)
         self._on_vote_reply(_remove_mark(message))
 
-    def _on_stand_now(self, message: StandNow) -> None:
+    def _on_timeout_now(self, message: TimeoutNow) -> None:
         self._must_campaign = (message.term, self.sender) == (self._term, self._leader) and self._is_eligible
 
     def _on_read_request(self, message: ReadIndex) -> None:
@@ -293,10 +293,10 @@ class RaftAuditor(Auditor):
     _HANDLERS: Final[Mapping[type, Callable[[Any, Any], None]]] = {
         **dict.fromkeys((AppendEntries, Heartbeat), _on_leader_message),
         **dict.fromkeys((AppendAccepted, HeartbeatReply), _on_acknowledgement),
-        **dict.fromkeys((AppendRefused, LedgerWanted), _on_refusal),
-        **dict.fromkeys((PreVote, RequestVote, ClaimLead), _on_vote_request),
+        **dict.fromkeys((AppendRefused, EntriesRequest), _on_refusal),
+        **dict.fromkeys((PreVote, RequestVote, TransferRequestVote), _on_vote_request),
         **dict.fromkeys((PreVoteReply, RequestVoteReply), _on_vote_reply),
-        StandNow: _on_stand_now,
+        TimeoutNow: _on_timeout_now,
         NewStoreVote: _on_new_store_vote,
         ReadIndex: _on_read_request,
         ReadIndexReply: _on_read_reply,
@@ -317,7 +317,7 @@ class RaftAuditor(Auditor):
 
     def _check_term_and_vote(self, record: HardState) -> None:
         if record.term > self._term and record.voted_for == self.me:
-            is_invited = type(self.message) is StandNow and self._may_campaign
+            is_invited = type(self.message) is TimeoutNow and self._may_campaign
             has_timed_out = self._is_overdue and (not self._settings.pre_vote or self._is_quorum_alone)
             is_initial_leader = self.is_start and (
                 not self._peers or (self._term, self._settings.first_leader) == (0, self.me)
@@ -403,7 +403,7 @@ class RaftAuditor(Auditor):
         else:
             require(self._term_before <= term <= self._term, "raft.message-has-the-durable-term")
 
-        if type(message) is PreVote or type(message) is RequestVote or type(message) is ClaimLead:
+        if type(message) is PreVote or type(message) is RequestVote or type(message) is TransferRequestVote:
             require((message.last_term, message.last_index) == self._last_log_position, "raft.candidate-shows-its-log")
             self._is_candidate = type(message) is not PreVote
         elif type(message) is RequestVoteReply and message.granted:
@@ -481,7 +481,7 @@ class RaftAuditor(Auditor):
                 self._check_heartbeat(to, message)
             elif type(message) is AppendEntries:
                 self._check_append(to, message)
-            elif type(message) is StandNow and self._is_leader and to is not None:
+            elif type(message) is TimeoutNow and self._is_leader and to is not None:
                 require(self._term_state.match_indexes.get(to, 0) >= len(self._log), "raft.transferee-is-up-to-date")
 
     def _check_answer(self, message: Any) -> None:
@@ -542,7 +542,7 @@ class RaftAuditor(Auditor):
         is_from_own_log = self._log[previous_index : previous_index + len(message.entries)] == list(message.entries)
         require(is_from_own_log and self._has_entry(previous_index, message.previous_term), "raft.leader-sends-its-log")
         for peer in self._peers if to is None else (to,):
-            if previous_index < state.match_indexes.get(peer, 0) and type(self.message) is not LedgerWanted:
+            if previous_index < state.match_indexes.get(peer, 0) and type(self.message) is not EntriesRequest:
                 raise BrokenRule("raft.match-index-only-grows")
 
     # ---- derived state ---------------------------------------------------------------------------

@@ -14,7 +14,7 @@ from ipchain.consensus.core import Commit, CoreContext, CoreStatus, Message, Rec
 from ipchain.consensus.tendermint import statements
 from ipchain.consensus.tendermint.messages import (
     NIL,
-    BodyWanted,
+    BlockRequest,
     CommitCertificate,
     Polka,
     Precommit,
@@ -239,7 +239,7 @@ class TendermintAuditor(Auditor):
             require(message.signature in self._durable_signatures, "tendermint.vote-is-durable")
         elif type(message) is Polka and message.height == self.height + 1:
             require(self._is_valid_proof(message), "tendermint.passes-on-what-holds")
-        elif type(message) is BodyWanted:
+        elif type(message) is BlockRequest:
             self._requested_bodies.add(message.digest)
 
     def check_commit(self, commit: Commit) -> None:

@@ -12,7 +12,7 @@ from typing import Final
 from ipchain.consensus.authority import refusals
 from ipchain.consensus.authority import settings as timing
 from ipchain.consensus.authority.finality import builders_of, made_final_by, may_follow
-from ipchain.consensus.authority.messages import LARGEST, FinalityProof, Header, Signed
+from ipchain.consensus.authority.messages import LARGEST, FinalityProof, Header, SignedBlock
 from ipchain.consensus.authority.replica import Replica
 from ipchain.consensus.authority.rotation import EPOCH_LAPS, lap_of, last_of
 from ipchain.consensus.authority.statements import PURPOSE, SIGN, statement_of
@@ -24,7 +24,7 @@ from ipchain.foundation.trace import TURN_OVER, Contradicted, QuorumReached
 from ipchain.foundation.trace.events import NEW_EPOCH
 from ipchain.ledger.block import Batch
 
-_header: Final[Callable[[Signed], Header]] = attrgetter("header")
+_header: Final[Callable[[SignedBlock], Header]] = attrgetter("header")
 
 _MAX_FAILURES_FOR_TIME: Final = 4
 """A signer with a wrong clock makes fewer laps in a row fail, because it is then skipped."""
@@ -42,7 +42,7 @@ class Finalizer:
 
     # ---- blocks ---------------------------------------------------------------------------------
 
-    def on_signed(self, now: Micros, sender: OfficeId, message: Signed, out: list[Effect]) -> None:
+    def on_signed(self, now: Micros, sender: OfficeId, message: SignedBlock, out: list[Effect]) -> None:
         """Handle a block from its signer or another peer."""
         replica, chain = self._replica, self._replica.chain
         header = message.header
@@ -77,7 +77,7 @@ class Finalizer:
         if header.turn > chain.turn:
             replica.wants_help_of = sender
 
-    def _refusal(self, now: Micros, sender: OfficeId, message: Signed) -> str:
+    def _refusal(self, now: Micros, sender: OfficeId, message: SignedBlock) -> str:
         """Return the reason to reject a block regardless of its position, or an empty string."""
         replica = self._replica
         header, batch = message.header, message.batch
@@ -95,7 +95,7 @@ class Finalizer:
             return refusals.BAD_SIGNATURE
         return "" if replica.context.pending.acceptable(batch, header.height) else refusals.UNACCEPTABLE
 
-    def _is_too_early(self, now: Micros, sender: OfficeId, message: Signed) -> bool:
+    def _is_too_early(self, now: Micros, sender: OfficeId, message: SignedBlock) -> bool:
         """True if the block is dated in the future, and the chain can do without it.
 
         A later lap may have to build on it: if another office has accepted it, or there is no majority without its
@@ -130,7 +130,7 @@ class Finalizer:
             if lap_of(chain.turn) > replica.lap:
                 replica.enter(now, lap_of(chain.turn), TURN_OVER, out)
 
-    def _is_valid_at(self, branch: Sequence[Signed], index: int) -> bool:
+    def _is_valid_at(self, branch: Sequence[SignedBlock], index: int) -> bool:
         """True when this block follows the one before it, and is signed by the office whose turn it is."""
         replica = self._replica
         chain, header = replica.chain, branch[index].header

@@ -11,7 +11,7 @@ Suppose a majority M has done so for block Z. Then every block of a later turn d
 So no other block at Z's height can get a majority. Messages are durable before they are sent, so crashes do not affect
 this, and partitions only delay a majority. A dishonest member that signs two blocks in one turn can break it.
 Source: Aura's rolling finality (Parity Ethereum, `authority_round`), which counts over any chain. The restriction to
-one lap and the GiveUp message are our design.
+one lap and the TurnTimeout message are our design.
 """
 
 from collections.abc import Callable, Sequence

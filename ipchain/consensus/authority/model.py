@@ -1,6 +1,6 @@
 """Authority rotation's entry in the catalogue, its learner and its message table.
 
-Source: EIP-225. Blocks are signed; GiveUp is not.
+Source: EIP-225. Blocks are signed; TurnTimeout is not.
 """
 
 from typing import Final
@@ -8,7 +8,7 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.consensus.authority.finality import builders_of, built_holds
-from ipchain.consensus.authority.messages import CatchUp, Decided, FinalityProof, GiveUp, Signed, TurnRecord
+from ipchain.consensus.authority.messages import CatchUp, Decided, FinalityProof, SignedBlock, TurnRecord, TurnTimeout
 from ipchain.consensus.authority.rotation import EPOCH_LAPS, LAP, committee_name
 from ipchain.consensus.authority.settings import AuthoritySettings
 from ipchain.consensus.authority.statements import PURPOSE, SIGN, statement_of
@@ -41,13 +41,13 @@ class AuthorityLearner(ProofLearner):
 MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
     kinds={
-        Signed: MessageKind(
+        SignedBlock: MessageKind(
             "proposal", ("header", "turn"), ("header", "height"), ("header", "batch"), ("header", "signature"),
             lambda message, members: statement_of(members.name, message.header),
             lambda message: message.batch,
-            lambda message, batch: Signed(replace(message.header, batch=batch.digest), batch),
+            lambda message, batch: SignedBlock(replace(message.header, batch=batch.digest), batch),
         ),
-        GiveUp: MessageKind("change", ("turn",)),
+        TurnTimeout: MessageKind("change", ("turn",)),
         Decided: MessageKind(
             "repair", (), ("height",), batch=lambda message: message.batch,
             with_batch=lambda message, batch: Decided(message.height, batch, message.proof),
@@ -55,7 +55,7 @@ MESSAGE_TABLE: Final = MessageTable(
     },
     questions={SIGN: Question((1, 4), "equivocation")},
     members_digest=lambda _settings, members: committee_name(members),
-    campaign=lambda status, _me, members: GiveUp(members.epoch, status.round, 0, NOT_NAMED),
+    campaign=lambda status, _me, members: TurnTimeout(members.epoch, status.round, 0, NOT_NAMED),
     leader_timeout_us=lambda settings: settings.turn_timeout_us,
 )  # fmt: skip
 

@@ -1,9 +1,9 @@
 """Readmission of an office that gave up a lap alone, for example while it was cut off.
 
-It cannot withdraw its GiveUp, on which a later lap may rest, so it can sign again only in a new lap. When it repeats
-the GiveUp, the office in turn gives up too. All others then follow, because their next signer will never sign. That
-holds for offices of earlier releases too; a minority that joined by itself would only shut itself out.
-Source: our design. An additional GiveUp never affects safety.
+It cannot withdraw its TurnTimeout, on which a later lap may rest, so it can sign again only in a new lap. When it
+repeats the TurnTimeout, the office in turn gives up too. All others then follow, because their next signer will never
+sign. A minority that joined by itself would only shut itself out.
+Source: our design. An additional TurnTimeout never affects safety.
 
 Not here: the lap change itself (`lap_change`).
 """
@@ -42,7 +42,7 @@ class Readmission:
         return self._lap == self._replica.lap
 
     def note_request(self) -> None:
-        """Note that a member has repeated its GiveUp for the current lap."""
+        """Note that a member has repeated its TurnTimeout for the current lap."""
         self._requested_lap = self._replica.lap
 
     def note_status(self, sender: OfficeId) -> None:

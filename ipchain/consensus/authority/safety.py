@@ -10,7 +10,7 @@ Not here: the record type (`messages.TurnRecord`).
 from collections.abc import Sequence
 
 from ipchain.consensus.authority.fork_choice import ForkChoice
-from ipchain.consensus.authority.messages import GiveUp, Header, Signed, TurnRecord
+from ipchain.consensus.authority.messages import Header, SignedBlock, TurnRecord, TurnTimeout
 from ipchain.consensus.authority.rotation import Committee
 from ipchain.consensus.authority.statements import (
     GIVE_UP,
@@ -53,7 +53,7 @@ def promise_of(record: Record) -> Promise[int]:
 
 
 class SafetyRecord:
-    """`signed` is the last turn that this office signed; `said` is its last GiveUp, kept for resending."""
+    """`signed` is the last turn that this office signed; `said` is its last TurnTimeout, kept for resending."""
 
     __slots__ = ("_durable", "_kernel", "_signer", "said", "signed")
 
@@ -62,7 +62,7 @@ class SafetyRecord:
         self._kernel: SafetyKernel[int] = SafetyKernel(signer, PURPOSE, 0, promise_of)
         self._durable: dict[Digest, Height] = {}
         self.signed = 0
-        self.said: GiveUp | None = None
+        self.said: TurnTimeout | None = None
 
     @property
     def gave_up(self) -> int:
@@ -81,21 +81,21 @@ class SafetyRecord:
         batch: Batch,
         away: tuple[OfficeId, ...],
         out: list[Effect],
-    ) -> Signed:
+    ) -> SignedBlock:
         """Sign the next block of this chain. Its record is durable before any later effect in `out`."""
         header_fields = (committee.epoch, chain.end + 1, turn, chain.head, batch.digest, away)
         statement = sign_statement(committee.name, *header_fields)
         signature = self._kernel.sign(signing_term(turn), SIGN, WHOLE_TERM, statement)
-        block = Signed(Header(*header_fields, self._signer.office, signature), batch)
+        block = SignedBlock(Header(*header_fields, self._signer.office, signature), batch)
         self._keep(committee, chain, (block,), (), out)
         self._kernel.require_durable(signing_term(turn), SIGN, WHOLE_TERM)
         self.signed = turn
         out.append(Observe(VoteCast(self._signer.office, SIGN, turn, 0, block.header.name.hex())))
         return block
 
-    def give_up(self, committee: Committee, chain: ForkChoice, turn: int, out: list[Effect]) -> GiveUp:
+    def give_up(self, committee: Committee, chain: ForkChoice, turn: int, out: list[Effect]) -> TurnTimeout:
         """Give up all turns up to this one, and persist the current chain."""
-        give_up = GiveUp(committee.epoch, turn, chain.turn, chain.head)
+        give_up = TurnTimeout(committee.epoch, turn, chain.turn, chain.head)
         self._keep(committee, chain, (), (give_up,), out)
         self._kernel.require_durable(leaving_term(turn), GIVE_UP, WHOLE_TERM)
         self.said = give_up
@@ -115,8 +115,8 @@ class SafetyRecord:
         self,
         committee: Committee,
         chain: ForkChoice,
-        own_blocks: tuple[Signed, ...],
-        give_ups: tuple[GiveUp, ...],
+        own_blocks: tuple[SignedBlock, ...],
+        give_ups: tuple[TurnTimeout, ...],
         out: list[Effect],
     ) -> None:
         new_blocks = [block for block in chain.blocks if block.header.name not in self._durable]
@@ -124,6 +124,6 @@ class SafetyRecord:
         self._durable = {name: height for name, height in self._durable.items() if height > chain.height}
         self._remember((*new_blocks, *own_blocks))
 
-    def _remember(self, blocks: Sequence[Signed]) -> None:
+    def _remember(self, blocks: Sequence[SignedBlock]) -> None:
         for block in blocks:
             self._durable[block.header.name] = block.header.height

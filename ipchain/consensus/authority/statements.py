@@ -6,7 +6,7 @@ Source: EIP-225: the signature covers the whole header except itself.
 from functools import lru_cache
 from typing import Final
 
-from ipchain.consensus.authority.messages import GiveUp, Header
+from ipchain.consensus.authority.messages import Header, TurnTimeout
 from ipchain.foundation.encoding import encode
 from ipchain.foundation.names import Digest, OfficeId
 
@@ -30,6 +30,6 @@ def statement_of(committee: Digest, header: Header) -> bytes:
     return sign_statement(committee, header.epoch, header.height, header.turn, header.parent, header.batch, header.away)
 
 
-def give_up_statement(committee: Digest, give_up: GiveUp) -> bytes:
-    """The content of a GiveUp, for the safety kernel. It is not signed, because members are trusted."""
+def give_up_statement(committee: Digest, give_up: TurnTimeout) -> bytes:
+    """The content of a TurnTimeout, for the safety kernel. It is not signed, because members are trusted."""
     return encode((GIVE_UP, committee, give_up.epoch, give_up.turn, give_up.held, give_up.head))

@@ -15,7 +15,7 @@ from ipchain.consensus.anti_entropy import PAGE
 from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Observe, Send, SetTimer
 from ipchain.consensus.fetch_window import UNKNOWN_HEIGHT, FetchWindow
 from ipchain.consensus.hub import orderer, refusals
-from ipchain.consensus.hub.messages import LARGEST, Held, Missed, Ordered, Standing
+from ipchain.consensus.hub.messages import LARGEST, Ack, Fetch, HubHeartbeat, OrderedBatch
 from ipchain.consensus.hub.orderer import ROUND
 from ipchain.consensus.hub.seals import seal_holds
 from ipchain.consensus.hub.settings import HubSettings
@@ -41,7 +41,7 @@ class HubFollower:
         self._settings = settings
         self._me = context.me
         self._hub = hub
-        self._early: dict[Height, Ordered] = {}
+        self._early: dict[Height, OrderedBatch] = {}
         self._known: Height = context.history.height if hub else UNKNOWN_HEIGHT
         self._window = FetchWindow(context.history, settings.reminder_us)
         self._ask_timer_runs = False
@@ -70,11 +70,11 @@ class HubFollower:
         if sender not in self._context.roster.at(self._context.history.height) or sender == self._me:
             return refusals.refused(self._me, sender, message, refusals.STRANGER)
         match message:
-            case Ordered():
+            case OrderedBatch():
                 return self._on_ordered(now, sender, message)
-            case Standing():
+            case HubHeartbeat():
                 return self._on_standing(now, sender, message)
-            case Missed():
+            case Fetch():
                 return orderer.send_decisions(self._context, sender, message)
             case _:
                 return refusals.refused(self._me, sender, message, refusals.UNKNOWN_KIND)
@@ -93,7 +93,7 @@ class HubFollower:
 
     # ---- decisions ------------------------------------------------------------------------------
 
-    def _on_ordered(self, now: Micros, sender: OfficeId, message: Ordered) -> Sequence[Effect]:
+    def _on_ordered(self, now: Micros, sender: OfficeId, message: OrderedBatch) -> Sequence[Effect]:
         height, committed = message.seal.height, self._context.history.height
         reason = self._refusal(message)
         if reason:
@@ -112,7 +112,7 @@ class HubFollower:
         self._go_on(now, committed, out)
         return out
 
-    def _refusal(self, message: Ordered) -> str:
+    def _refusal(self, message: OrderedBatch) -> str:
         """Return the reason to reject a decision, if there is one."""
         seal, batch = message.seal, message.batch
         if not 1 <= seal.height <= LARGEST:
@@ -127,7 +127,7 @@ class HubFollower:
         # The digest does not cover the entries' signatures, so check them separately.
         return "" if self._context.pending.acceptable(batch, seal.height) else refusals.UNACCEPTABLE
 
-    def _on_held_already(self, now: Micros, message: Ordered, committed: Height) -> Sequence[Effect]:
+    def _on_held_already(self, now: Micros, message: OrderedBatch, committed: Height) -> Sequence[Effect]:
         """Handle a decision for a known height: a duplicate, or an equivocation of the hub."""
         seal = message.seal
         own_batch, _ = self._context.history.decision(seal.height)
@@ -138,7 +138,7 @@ class HubFollower:
         self._go_on(now, committed, out)
         return out
 
-    def _on_standing(self, now: Micros, sender: OfficeId, message: Standing) -> Sequence[Effect]:
+    def _on_standing(self, now: Micros, sender: OfficeId, message: HubHeartbeat) -> Sequence[Effect]:
         if self._hub not in {None, sender}:
             return refusals.refused(self._me, sender, message, refusals.NOT_THE_HUB)
         if not 0 <= message.height <= LARGEST:
@@ -163,7 +163,7 @@ class HubFollower:
         elif self._hub and committed >= self._known:
             self._turn = 0
             # This follows the commits in the list, so it acknowledges durable blocks only.
-            out.append(Send(self._hub, Held(committed)))
+            out.append(Send(self._hub, Ack(committed)))
         elif not self._ask_timer_runs:
             self._ask_timer_runs = True
             out.append(SetTimer(ASK, max(self._settings.reminder_us // 4, self._context.healthy_wait_us // 2)))
@@ -179,5 +179,5 @@ class HubFollower:
         hub_index = peers.index(self._hub) if self._hub in peers else 0
         member = peers[(hub_index + self._turn) % len(peers)]
         self._ask_timer_runs = True
-        out.extend(Send(member, Missed(first)) for first in first_heights)
+        out.extend(Send(member, Fetch(first)) for first in first_heights)
         out.append(SetTimer(ASK, max(self._window.timeout_us, self._context.healthy_wait_us)))

@@ -5,7 +5,7 @@ from typing import Final
 from msgspec.structs import replace
 
 from ipchain.consensus.hub.core import core_for, learner_core
-from ipchain.consensus.hub.messages import Held, Missed, Ordered, Seal, SequenceRecord, Standing
+from ipchain.consensus.hub.messages import Ack, Fetch, HubHeartbeat, OrderedBatch, Seal, SequenceRecord
 from ipchain.consensus.hub.seals import PURPOSE, seal_holds, sealed_by, statement
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.consensus.message_table import NOT_NAMED, MessageKind, MessageTable, Question
@@ -16,14 +16,14 @@ _ORDERED: Final = "ordered"
 MESSAGE_TABLE: Final = MessageTable(
     purpose=PURPOSE,
     kinds={
-        Ordered: MessageKind(
+        OrderedBatch: MessageKind(
             "proposal", (), ("seal", "height"), ("seal", "digest"), ("seal", "signature"),
             lambda message, _: statement(message.seal.height, message.seal.digest),
             lambda message: message.batch,
-            lambda message, batch: Ordered(batch, replace(message.seal, digest=batch.digest)),
+            lambda message, batch: OrderedBatch(batch, replace(message.seal, digest=batch.digest)),
         ),
-        Held: MessageKind("vote", (), ("height",)),
-        Standing: MessageKind("certificate", (), ("height",)),
+        Ack: MessageKind("vote", (), ("height",)),
+        HubHeartbeat: MessageKind("certificate", (), ("height",)),
     },
     questions={_ORDERED: Question((1,), "equivocation")},
     members_digest=lambda _settings, _members: NOT_NAMED,
@@ -50,7 +50,7 @@ HUB: Final = Model(
     heartbeat_us=lambda settings: settings.reminder_us,
     restart_quorum=lambda members: min(1, members - 1),
     learner=learner_core,
-    learner_messages=(Missed, Ordered),
+    learner_messages=(Fetch, OrderedBatch),
     safety_records=(SequenceRecord,),  # a height is assigned once
     message_table=MESSAGE_TABLE,
 )

@@ -7,7 +7,7 @@ Not here: which office is the hub. The caller compares it with the office in the
 
 from typing import Final
 
-from ipchain.consensus.hub.messages import Ordered, Seal
+from ipchain.consensus.hub.messages import OrderedBatch, Seal
 from ipchain.foundation.encoding import encode
 from ipchain.foundation.names import Digest, Height, OfficeId
 from ipchain.identity.keys import Signer, Verifier
@@ -22,10 +22,10 @@ def statement(height: Height, batch: Digest) -> bytes:
     return encode(("ordered", height, batch))
 
 
-def ordered(height: Height, batch: Batch, signer: Signer) -> Ordered:
+def ordered(height: Height, batch: Batch, signer: Signer) -> OrderedBatch:
     """Seal the batch at this height, and return the decision."""
     signature = signer.sign(PURPOSE, statement(height, batch.digest))
-    return Ordered(batch, Seal(height, batch.digest, signer.office, signature))
+    return OrderedBatch(batch, Seal(height, batch.digest, signer.office, signature))
 
 
 def seal_holds(seal: Seal, height: Height, batch: Digest, membership: Membership, verifier: Verifier) -> bool:

@@ -13,10 +13,10 @@ from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft.messages import (
     LARGEST,
     NewView,
-    NewViewInBrief,
+    NewViewDigests,
     ViewChange,
-    ViewChangeGiven,
-    ViewChangesWanted,
+    ViewChangeFetch,
+    ViewChangeFetchReply,
 )
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.view_change import view_change_refusal
@@ -33,9 +33,9 @@ class LargeNewView:
     def __init__(self, replica: Replica, changer: ViewChanger) -> None:
         self._replica = replica
         self._changer = changer
-        self._found: dict[OfficeId, tuple[NewViewInBrief, dict[Digest, ViewChange]]] = {}
+        self._found: dict[OfficeId, tuple[NewViewDigests, dict[Digest, ViewChange]]] = {}
 
-    def on_brief(self, now: Micros, sender: OfficeId, message: NewViewInBrief, out: list[Effect]) -> None:
+    def on_digests(self, now: Micros, sender: OfficeId, message: NewViewDigests, out: list[Effect]) -> None:
         """Reassemble a NEW-VIEW from stored VIEW-CHANGEs, and request the missing ones from its sender."""
         replica = self._replica
         if replica.is_past(message.view):
@@ -60,21 +60,23 @@ class LargeNewView:
         self._found[sender] = message, collected
         missing = tuple(digest for digest in message.view_changes if digest not in collected)
         if missing:
-            out.append(Send(sender, ViewChangesWanted(message.view, missing)))
+            out.append(Send(sender, ViewChangeFetch(message.view, missing)))
         else:
             self._reassemble(now, sender, out)
 
-    def on_wanted(self, now: Micros, sender: OfficeId, message: ViewChangesWanted, out: list[Effect]) -> None:
+    def on_fetch(self, now: Micros, sender: OfficeId, message: ViewChangeFetch, out: list[Effect]) -> None:
         """Send the requested VIEW-CHANGEs of the current NEW-VIEW."""
         new_view = self._replica.new_view
         if new_view is None or new_view.view != message.view:
             return
         wanted = set(message.digests)
         out.extend(
-            Send(sender, ViewChangeGiven(change)) for change in new_view.view_changes if digest_of(change) in wanted
+            Send(sender, ViewChangeFetchReply(change))
+            for change in new_view.view_changes
+            if digest_of(change) in wanted
         )
 
-    def on_given(self, now: Micros, sender: OfficeId, message: ViewChangeGiven, out: list[Effect]) -> None:
+    def on_fetch_reply(self, now: Micros, sender: OfficeId, message: ViewChangeFetchReply, out: list[Effect]) -> None:
         """Handle a requested VIEW-CHANGE. It is signed by its author, so any peer may send it."""
         replica, view_change = self._replica, message.view_change
         brief, collected = self._found.get(sender, (None, {}))

@@ -8,7 +8,7 @@ Not here: reassembly (`large_new_view`).
 
 from typing import Final
 
-from ipchain.consensus.pbft.messages import NewView, NewViewInBrief, ViewChange
+from ipchain.consensus.pbft.messages import NewView, NewViewDigests, ViewChange
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.foundation.encoding import digest_of
 
@@ -30,12 +30,12 @@ def largest_checkpoint_interval(members: int) -> int:
     return max(1, certificates // 2)
 
 
-def abbreviate_if_large(message: ViewChange | NewView) -> ViewChange | NewView | NewViewInBrief:
+def abbreviate_if_large(message: ViewChange | NewView) -> ViewChange | NewView | NewViewDigests:
     """Return the message, abbreviated if it is a NEW-VIEW that exceeds a frame."""
     if isinstance(message, ViewChange) or signatures_in(message) <= MOST_SIGNATURES:
         return message
     digests = tuple(digest_of(view_change) for view_change in message.view_changes)
-    return NewViewInBrief(message.view, digests, message.carried, message.signature)
+    return NewViewDigests(message.view, digests, message.carried, message.signature)
 
 
 def signatures_in(message: NewView) -> int:

@@ -11,12 +11,12 @@ from ipchain.consensus.pbft.committee import NO_CHECKPOINT
 from ipchain.consensus.pbft.epochs import EPOCH_STRIDE, next_epoch
 from ipchain.consensus.pbft.learner import PbftLearner
 from ipchain.consensus.pbft.messages import (
-    BatchGiven,
+    BatchResponse,
     CatchUp,
     Checkpoint,
     CheckpointCertificate,
+    Commit,
     CommitCertificate,
-    CommitVote,
     Decided,
     NewView,
     Prepare,
@@ -70,7 +70,7 @@ MESSAGE_TABLE: Final = MessageTable(
             with_batch=lambda m, batch: PrePrepare(m.view, m.sequence, batch.digest, m.signature, batch),
         ),
         Prepare: _vote(PREPARE),
-        CommitVote: _vote(COMMIT),
+        Commit: _vote(COMMIT),
         Checkpoint: MessageKind(
             "checkpoint", (), _SEQUENCE, _DIGEST, _SIGNATURE,
             lambda m, among: checkpoint_statement(among.epoch, m.sequence, m.digest),
@@ -89,8 +89,9 @@ MESSAGE_TABLE: Final = MessageTable(
             "repair", (), _SEQUENCE, batch=lambda m: m.batch,
             with_batch=lambda m, batch: Decided(m.sequence, batch, with_field(m.certificate, _DIGEST, batch.digest)),
         ),
-        BatchGiven: MessageKind(
-            "repair", (), _SEQUENCE, batch=lambda m: m.batch, with_batch=lambda m, batch: BatchGiven(m.sequence, batch)
+        BatchResponse: MessageKind(
+            "repair", (), _SEQUENCE, batch=lambda m: m.batch,
+            with_batch=lambda m, batch: BatchResponse(m.sequence, batch),
         ),
         ReadReply: MessageKind("reply", (), _SEQUENCE),
     },

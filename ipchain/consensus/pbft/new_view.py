@@ -9,7 +9,7 @@ Not here: which proposals are carried (`view_change`).
 from ipchain.consensus.core import Broadcast, Effect, Message, Send
 from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft.acceptance import is_body_of
-from ipchain.consensus.pbft.messages import LARGEST, BatchGiven, BatchWanted, PrePrepare
+from ipchain.consensus.pbft.messages import LARGEST, BatchRequest, BatchResponse, PrePrepare
 from ipchain.consensus.pbft.records import BatchRecord
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.slots import Slot
@@ -61,19 +61,19 @@ class NewViewContents:
         replica = self._replica
         peers = replica.context.roster.at(replica.executed).peers_of(replica.me)
         for _ in range(min(replica.committee.weak, len(peers))):
-            out.append(Send(peers[self._asked % len(peers)], BatchWanted(sequence, digest)))
+            out.append(Send(peers[self._asked % len(peers)], BatchRequest(sequence, digest)))
             self._asked += 1
 
-    def on_batch_wanted(self, now: Micros, sender: OfficeId, message: BatchWanted, out: list[Effect]) -> None:
+    def on_batch_request(self, now: Micros, sender: OfficeId, message: BatchRequest, out: list[Effect]) -> None:
         """Send the requested body, if this office has it."""
         if not 1 <= message.sequence <= LARGEST or len(message.digest) != 32:
             self._replica.refuse(sender, message, refusals.MALFORMED, out)
             return
         batch = self._replica.bodies.find(message.sequence, message.digest)
         if batch is not None:
-            out.append(Send(sender, BatchGiven(message.sequence, batch)))
+            out.append(Send(sender, BatchResponse(message.sequence, batch)))
 
-    def on_batch_given(self, now: Micros, sender: OfficeId, message: BatchGiven, out: list[Effect]) -> None:
+    def on_batch_response(self, now: Micros, sender: OfficeId, message: BatchResponse, out: list[Effect]) -> None:
         """Accept a missing body if it matches the digest."""
         slot = self._replica.slots.by_sequence.get(message.sequence)
         if not self._replica.active or slot is None or slot.digest is None:

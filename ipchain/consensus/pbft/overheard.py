@@ -8,7 +8,7 @@ Not here: verifying the certificate; the caller treats it as a fetched decision.
 """
 
 from ipchain.consensus.core import CoreContext
-from ipchain.consensus.pbft.messages import LARGEST, CommitCertificate, CommitVote, Decided, PrePrepare
+from ipchain.consensus.pbft.messages import LARGEST, Commit, CommitCertificate, Decided, PrePrepare
 from ipchain.consensus.quorum import byzantine_quorum
 from ipchain.foundation.names import Height, OfficeId
 from ipchain.ledger.block import Batch
@@ -23,9 +23,9 @@ class OverheardVotes:
         self._context = context
         self._window = window
         self._bodies: dict[Height, dict[OfficeId, Batch]] = {}
-        self._votes: dict[Height, dict[OfficeId, CommitVote]] = {}
+        self._votes: dict[Height, dict[OfficeId, Commit]] = {}
 
-    def add(self, sender: OfficeId, message: PrePrepare | CommitVote) -> tuple[OfficeId, ...]:
+    def add(self, sender: OfficeId, message: PrePrepare | Commit) -> tuple[OfficeId, ...]:
         """Store a message. Return the senders of matching COMMITs if they are a quorum, and otherwise nothing."""
         height = self._context.history.height
         members = self._context.roster.at(height)
@@ -48,7 +48,7 @@ class OverheardVotes:
         )
         return signers if len(signers) >= byzantine_quorum(len(members)) else ()
 
-    def build_decision(self, message: PrePrepare | CommitVote, signers: tuple[OfficeId, ...]) -> Decided | None:
+    def build_decision(self, message: PrePrepare | Commit, signers: tuple[OfficeId, ...]) -> Decided | None:
         """Build the decision for which `add` has returned these signers. Return None if its body has not arrived."""
         members = self._context.roster.at(self._context.history.height)
         sequence = message.sequence

@@ -17,7 +17,7 @@ from msgspec import Struct
 
 from ipchain.consensus.core import NOTHING, Effect, Message, Receive
 from ipchain.consensus.pbft.committee import Committee
-from ipchain.consensus.pbft.messages import CommitCertificate, CommitVote, Prepare, PreparedCertificate
+from ipchain.consensus.pbft.messages import Commit, CommitCertificate, Prepare, PreparedCertificate
 from ipchain.consensus.pbft.statements import PURPOSE
 from ipchain.foundation.encoding import hexadecimal
 from ipchain.foundation.names import Digest, Micros, OfficeId, Signature
@@ -31,7 +31,7 @@ NO_INDEXES: Final[frozenset[int]] = frozenset()
 
 _UNSIGNED: Final = Signature(b"")
 
-VoteT = TypeVar("VoteT", Prepare, CommitVote)
+VoteT = TypeVar("VoteT", Prepare, Commit)
 
 
 class Slot:
@@ -68,7 +68,7 @@ class Slot:
         self.pre_prepare = _UNSIGNED
         self.accepted_at: Micros = 0
         self.prepares: list[Prepare | None] = [None] * members
-        self.commits: list[CommitVote | None] = [None] * members
+        self.commits: list[Commit | None] = [None] * members
         self.prepare_count = 0
         self.commit_count = 0
         self.checked_prepares: frozenset[int] = NO_INDEXES
@@ -140,7 +140,7 @@ class Slots:
 
         def receive(now: Micros, sender: OfficeId, message: Message) -> Sequence[Effect]:
             try:
-                if type(message) is CommitVote:
+                if type(message) is Commit:
                     slot = by_sequence[message.sequence]
                     if message.digest == slot.digest and message.view == self.view:
                         count = slot.commit_count + 1

@@ -8,7 +8,7 @@ Not here: the admission of messages (`normal_case`), and carried proposals (`new
 from ipchain.consensus.core import Broadcast, Effect, Observe
 from ipchain.consensus.pbft import refusals
 from ipchain.consensus.pbft.execution import Execution
-from ipchain.consensus.pbft.messages import CommitCertificate, CommitVote, Prepare, PreparedCertificate, PrePrepare
+from ipchain.consensus.pbft.messages import Commit, CommitCertificate, Prepare, PreparedCertificate, PrePrepare
 from ipchain.consensus.pbft.records import PreparedRecord, PrePrepareRecord
 from ipchain.consensus.pbft.replica import Replica
 from ipchain.consensus.pbft.slots import STRUCK_DIGEST, Slot, VoteT, tally
@@ -62,7 +62,7 @@ class Voting:
         assert slot.digest is not None, slot.sequence
         view, sequence, digest = replica.view, slot.sequence, slot.digest
         statement = vote_statement(COMMIT, view, sequence, digest)
-        vote = CommitVote(view, sequence, digest, replica.safety.sign(view, COMMIT, sequence, statement))
+        vote = Commit(view, sequence, digest, replica.safety.sign(view, COMMIT, sequence, statement))
         if slot.commits[replica.my_index] is None:
             slot.commits[replica.my_index] = vote
             slot.commit_count += 1
@@ -115,7 +115,7 @@ class Voting:
         if verified.struck:
             slot.checked_commits = replica.committee.indexes_of(verified.signers)
             slot.commit_count -= len(verified.struck)
-            self._refuse_struck(CommitVote.__name__, verified.struck, out)
+            self._refuse_struck(Commit.__name__, verified.struck, out)
         if len(verified.signers) < replica.committee.quorum:
             return None
         return CommitCertificate(replica.view, slot.sequence, digest, verified.signers, verified.signatures)

@@ -14,7 +14,7 @@ from collections.abc import Sequence
 
 from ipchain.consensus.core import NOTHING, Effect, Send, SetTimer
 from ipchain.consensus.raft import election, reasons, replication, roles
-from ipchain.consensus.raft.messages import StandNow
+from ipchain.consensus.raft.messages import TimeoutNow
 from ipchain.consensus.raft.progress import Leadership
 from ipchain.consensus.raft.state import HANDOVER, Replica
 from ipchain.foundation.names import Micros, OfficeId
@@ -51,7 +51,7 @@ def notify_transferee(r: Replica, leadership: Leadership, effects: list[Effect])
     ):
         return
     leadership.transferee_notified = True
-    effects.append(Send(leadership.transferee, StandNow(r.term)))
+    effects.append(Send(leadership.transferee, TimeoutNow(r.term)))
 
 
 def abort(r: Replica, leadership: Leadership, now: Micros, effects: list[Effect]) -> None:
@@ -71,11 +71,11 @@ def transfer_leadership(r: Replica, leadership: Leadership, now: Micros, effects
         (follower for follower in leadership.progress.values() if follower.bit & r.voters.mask),
         key=lambda follower: (leadership.matches[follower.office_index], bool(follower.bit & leadership.active)),
     )
-    effects.append(Send(transferee.office, StandNow(r.term)))
+    effects.append(Send(transferee.office, TimeoutNow(r.term)))
     roles.step_down(r, now, effects, reason)
 
 
-def on_stand_now(r: Replica, now: Micros, sender: OfficeId, message: StandNow) -> Sequence[Effect]:
+def on_timeout_now(r: Replica, now: Micros, sender: OfficeId, message: TimeoutNow) -> Sequence[Effect]:
     """Campaign at once, as the leader requests."""
     if message.term != r.term or sender != r.leader or not r.may_campaign:
         return (r.rejected(sender, message, reasons.NOT_THE_TRANSFEREE),)

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 
 from ipchain.consensus.core import NOTHING, Commit, CoreContext, CoreStatus, Effect, Message, Send
 from ipchain.consensus.raft import validation
-from ipchain.consensus.raft.messages import AppendEntries, Heartbeat, LedgerWanted
+from ipchain.consensus.raft.messages import AppendEntries, EntriesRequest, Heartbeat
 from ipchain.foundation.names import Micros, OfficeId
 
 
@@ -40,7 +40,7 @@ class RaftLearner:
             case Heartbeat() if validation.check_heartbeat(message) is None and self._accept_leader(
                 sender, message.term
             ):
-                return (Send(sender, LedgerWanted(message.term, self._context.history.height)),)
+                return (Send(sender, EntriesRequest(message.term, self._context.history.height)),)
             case AppendEntries() if validation.check_append_entries(message) is None and self._accept_leader(
                 sender, message.term
             ):
@@ -70,4 +70,4 @@ class RaftLearner:
         if not committed:
             return NOTHING
         commits = [Commit(index, entry.batch, None) for index, entry in enumerate(committed, height + 1)]
-        return (*commits, Send(leader, LedgerWanted(message.term, height + len(committed))))
+        return (*commits, Send(leader, EntriesRequest(message.term, height + len(committed))))

@@ -21,8 +21,8 @@ from ipchain.consensus.tendermint.certificates import certificate_holds
 from ipchain.consensus.tendermint.message_log import MessageLog
 from ipchain.consensus.tendermint.messages import (
     LARGEST,
-    BodyGiven,
-    BodyWanted,
+    BlockRequest,
+    BlockResponse,
     CatchUp,
     CommitCertificate,
     Decided,
@@ -182,7 +182,7 @@ class CatchUpSession:
         messages.extend(vote for vote in votes if vote is not None and vote.digest != STRUCK)
         return messages
 
-    def on_body_wanted(self, now: Micros, sender: OfficeId, message: BodyWanted, out: list[Effect]) -> None:
+    def on_block_request(self, now: Micros, sender: OfficeId, message: BlockRequest, out: list[Effect]) -> None:
         """Send the requested body; for a decided height, send the decision."""
         state = self._state
         if not 1 <= message.height <= LARGEST or len(message.digest) != 32:
@@ -190,9 +190,9 @@ class CatchUpSession:
         elif message.height <= state.context.history.height:
             self._give_decisions(sender, message.height, 1, out)
         elif message.height == state.height and message.digest in state.bodies:
-            out.append(Send(sender, BodyGiven(message.height, state.bodies[message.digest])))
+            out.append(Send(sender, BlockResponse(message.height, state.bodies[message.digest])))
 
-    def on_body_given(self, now: Micros, sender: OfficeId, message: BodyGiven, out: list[Effect]) -> None:
+    def on_block_response(self, now: Micros, sender: OfficeId, message: BlockResponse, out: list[Effect]) -> None:
         """Accept a requested body if it matches the digest."""
         state = self._state
         batch = message.batch

@@ -128,14 +128,14 @@ class Decided(Struct, frozen=True, array_like=True, gc=False, tag=97):
     certificate: CommitCertificate
 
 
-class BodyWanted(Struct, frozen=True, array_like=True, gc=False, tag=98):
+class BlockRequest(Struct, frozen=True, array_like=True, gc=False, tag=98):
     """The sender knows that a quorum voted for this digest, and lacks the body."""
 
     height: Count
     digest: DigestField
 
 
-class BodyGiven(Struct, frozen=True, array_like=True, gc=False, tag=99):
+class BlockResponse(Struct, frozen=True, array_like=True, gc=False, tag=99):
     """The requested body."""
 
     height: Count

@@ -15,7 +15,7 @@ from ipchain.consensus.quorum import faulty_at_most, weak_certificate
 from ipchain.consensus.tendermint.certificates import verify_decision
 from ipchain.consensus.tendermint.messages import (
     NIL,
-    BodyGiven,
+    BlockResponse,
     CatchUp,
     CommitCertificate,
     Decided,
@@ -86,8 +86,8 @@ MESSAGE_TABLE: Final = MessageTable(
             "repair", (), _HEIGHT, batch=lambda m: m.batch,
             with_batch=lambda m, batch: Decided(m.height, batch, with_field(m.certificate, _DIGEST, batch.digest)),
         ),
-        BodyGiven: MessageKind(
-            "repair", (), _HEIGHT, batch=lambda m: m.batch, with_batch=lambda m, batch: BodyGiven(m.height, batch)
+        BlockResponse: MessageKind(
+            "repair", (), _HEIGHT, batch=lambda m: m.batch, with_batch=lambda m, batch: BlockResponse(m.height, batch)
         ),
     },
     questions={

@@ -32,7 +32,7 @@ _HANDLING_US: Final = 20 * MILLISECOND
 _KIND_BY_VOTE_PHASE: Final = {
     "pre-prepare": "PrePrepare",
     "prepare": "Prepare",
-    "commit": "CommitVote",
+    "commit": "Commit",
     "proposal": "Proposal",
     "prevote": "Prevote",
     "precommit": "Precommit",
@@ -45,7 +45,7 @@ such as the hub's `order`, are not tied to messages.
 
 VOTE_KINDS: Final = frozenset(_KIND_BY_VOTE_PHASE.values())
 
-_NEW_VIEW_KINDS: Final = frozenset({"NewView", "NewViewInBrief"})
+_NEW_VIEW_KINDS: Final = frozenset({"NewView", "NewViewDigests"})
 """Messages that repeat the proposals of an earlier view. No separate `PrePrepare` is sent for those proposals."""
 
 _READ_EVENTS: Final = frozenset({Sent, Lost, VoteCast, Lied})

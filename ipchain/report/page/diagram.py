@@ -66,7 +66,7 @@ def _build_table(diagram: Diagram, say: SectionLocalizer) -> Table:
     meanings = {mark: say.localize(meaning) for mark, meaning in diagram.legend}
     rows = []
     for row in diagram.rows:
-        row_text, *remarks = format_row_texts(diagram, row, say.language)
+        row_text, *remarks = format_row_texts(row, say.language)
         description = add_notes(Code(row_text), *remarks)
         rows.append((row.time, _draw_lanes(row, diagram, meanings), description))
 

@@ -11,7 +11,6 @@ from functools import cache
 
 from markupsafe import Markup
 
-from ipchain.consensus.labels import label_message_id
 from ipchain.errors import InvariantViolation
 from ipchain.foundation.names import HOUR, SECOND, Micros
 from ipchain.foundation.run_clock import CONTINUOUS, RunClock
@@ -40,10 +39,9 @@ def cite_english_title(text: str) -> Markup:
 class Localizer:
     """Formats text in one language: sentences from the message catalogue, and times, numbers and dates."""
 
-    def __init__(self, language: Language, clock: RunClock = CONTINUOUS, protocol: str | None = None) -> None:
+    def __init__(self, language: Language, clock: RunClock = CONTINUOUS) -> None:
         self.language = language
         self.clock = clock
-        self._protocol = protocol
 
     def say(self, key: str, **facts: str | int) -> str:
         """Fill in the sentence with this key. A missing key, or a missing or surplus value, is a bug in ipchain."""
@@ -59,10 +57,10 @@ class Localizer:
         return sentence.text(self.language)
 
     def label_message(self, kind: str) -> str:
-        """Return the label of a message id. That of a protocol's message is the same in every language."""
+        """Return the text for a kind of message. The name of a protocol's message is the same in every language."""
         if kind == "Aside":  # a message between the extra copies of Byzantine offices; the trace omits its type
             return self.say("messages.between-copies")
-        return label_message_id(kind, self._protocol)
+        return kind
 
     def word(self, kind: str, code: str) -> str:
         """Translate a code from a fixed vocabulary, such as the code `assign` of the kind `verb`."""

@@ -24,8 +24,7 @@ class SectionLocalizer(Localizer):
     """
 
     def __init__(self, language: Language, section: str, head: RunHeader | ScenarioNames | None = None) -> None:
-        protocol = head.model if isinstance(head, RunHeader) else None
-        super().__init__(language, head.clock if head else CONTINUOUS, protocol)
+        super().__init__(language, head.clock if head else CONTINUOUS)
         self._section = section
         offices = head.offices if head else ()
         parties = head.parties if head else ()

@@ -16,7 +16,7 @@ from itertools import product
 from typing import Final, Literal
 
 from ipchain.consensus.core import Message
-from ipchain.consensus.pbft.messages import CommitVote, Prepare, PrePrepare
+from ipchain.consensus.pbft.messages import Commit, Prepare, PrePrepare
 from ipchain.consensus.pbft.statements import COMMIT, PRE_PREPARE, PREPARE, PURPOSE, vote_statement
 from ipchain.foundation.names import MILLISECOND, SECOND, Digest, Micros, OfficeId
 from ipchain.foundation.random_streams import RandomStream
@@ -39,7 +39,7 @@ TESTS: Final = {"whole": 200, "quick": 8}
 
 _ROUND_US: Final[Micros] = 40 * MILLISECOND
 _ROUNDS: Final = 8
-_PHASES: Final = {PrePrepare: PRE_PREPARE, Prepare: PREPARE, CommitVote: COMMIT}
+_PHASES: Final = {PrePrepare: PRE_PREPARE, Prepare: PREPARE, Commit: COMMIT}
 
 
 class MessageMutator:
@@ -57,7 +57,7 @@ class MessageMutator:
         if sender != self._signer.office or now // _ROUND_US not in self._rounds:
             return message
         should_mutate = self._rng.below(2)
-        if not should_mutate or not isinstance(message, PrePrepare | Prepare | CommitVote):
+        if not should_mutate or not isinstance(message, PrePrepare | Prepare | Commit):
             return message
 
         field = ("view", "sequence", "digest")[self._rng.below(3)]

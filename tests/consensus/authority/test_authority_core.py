@@ -14,10 +14,10 @@ from ipchain.consensus.authority.messages import (
     CatchUp,
     Decided,
     FinalityProof,
-    GiveUp,
     Header,
-    Signed,
+    SignedBlock,
     Status,
+    TurnTimeout,
 )
 from ipchain.consensus.authority.model import AUTHORITY, AuthorityLearner
 from ipchain.consensus.authority.rotation import Committee, committee_name
@@ -63,9 +63,9 @@ def test_a_block_is_final_when_more_than_half_have_built_on_it():
 
     assert [made.entries(office) for office in made.offices] == [[entry.digest]] * 5
     assert [(sender, type(message)) for sender, receiver, message in said if receiver == "AE"] == [
-        ("AA", Signed),
-        ("AB", Signed),
-        ("AC", Signed),
+        ("AA", SignedBlock),
+        ("AB", SignedBlock),
+        ("AC", SignedBlock),
     ]
     _, proof = made.places["AE"].ledger.decision(1)
     assert builders_of(proof) == ("AA", "AB", "AC")
@@ -218,7 +218,7 @@ def test_a_block_of_the_smaller_side_dies_and_its_entries_are_signed_again():
     made = cluster(5)
     made.file(*made.offices)
     lonely = made.deliver(without("AB", "AC", "AD", "AE"))
-    assert {type(message) for _, _, message in lonely} == {Signed}
+    assert {type(message) for _, _, message in lonely} == {SignedBlock}
 
     made.pass_time(20 * SECOND, without("AA"))
     assert made.heights()[0] == 0
@@ -267,7 +267,7 @@ def test_a_block_that_only_one_office_holds_keeps_no_office_waiting_for_it():
     made.in_flight.clear()
     made.file("AB", "AC", "AD")
     give_up(made, "AA", "AC", "AD")
-    made.deliver(lambda _s, _r, message: type(message) is GiveUp)
+    made.deliver(lambda _s, _r, message: type(message) is TurnTimeout)
     assert signed(made) == ["AA", "AB"]
 
 
@@ -276,14 +276,16 @@ def test_a_block_that_may_be_final_is_waited_for():
     made = cluster(5)
     made.file("AB", "AD", "AE")
     give_up(made, "AB", "AD", "AE")
-    made.deliver(lambda s, receiver, message: receiver not in {"AA", "AC"} and (s != "AE" or type(message) is GiveUp))
+    made.deliver(
+        lambda s, receiver, message: receiver not in {"AA", "AC"} and (s != "AE" or type(message) is TurnTimeout)
+    )
     assert made.heights() == [0, 0, 0, 0, 1]
     made.crash("AE")
 
     made.file("AA", "AB", "AC")
     give_up(made, "AA", "AB", "AC")
     give_up(made, "AA", "AC")
-    made.deliver(lambda _s, receiver, message: receiver != "AD" and type(message) is GiveUp)
+    made.deliver(lambda _s, receiver, message: receiver != "AD" and type(message) is TurnTimeout)
     assert made.places["AC"].core.status.round == 2_001
     assert "AC" not in signed(made)
     made.pass_time(60 * SECOND, without("AD"))
@@ -330,7 +332,7 @@ def test_counting_over_any_chain_would_let_a_final_block_die(monkeypatch, plante
     made.in_flight.clear()
     made.file("AB", "AC")
     give_up(made, "AB", "AC")
-    made.deliver(lambda _s, _r, message: type(message) is GiveUp)
+    made.deliver(lambda _s, _r, message: type(message) is TurnTimeout)
     assert signed(made) == ["AA", "AB"]
     give_up(made, "AA", "AC")
     made.pass_time(
@@ -378,8 +380,8 @@ def test_an_office_that_gave_up_a_lap_keeps_to_it_after_a_crash():
     made.start("AB")
 
     assert made.places["AB"].core.status.role == "waiting"
-    said = [message for sender, _, message in made.in_flight if sender == "AB" and type(message) is GiveUp]
-    assert said[0] == GiveUp(0, 1_000, 0, said[0].head)
+    said = [message for sender, _, message in made.in_flight if sender == "AB" and type(message) is TurnTimeout]
+    assert said[0] == TurnTimeout(0, 1_000, 0, said[0].head)
 
 
 def test_a_disk_that_holds_something_else_is_refused():
@@ -423,12 +425,12 @@ def test_members_who_were_decided_sit_from_the_next_height_on():
 
     # AC still signs in the old epoch, and gets no status request.
     batch, proof = made.places["AA"].ledger.decision(1)
-    made.give("AA", "AC", Signed(proof.headers[0], batch))
+    made.give("AA", "AC", SignedBlock(proof.headers[0], batch))
     assert made.reasons()[-1] == refusals.OTHER_EPOCH
     assert made.in_flight == []
 
     # It gives up a lap of theirs: it is told where the others are.
-    made.give("AA", "AC", GiveUp(0, 1_000, 0, bytes(32)))
+    made.give("AA", "AC", TurnTimeout(0, 1_000, 0, bytes(32)))
     assert [(receiver, type(message)) for _, receiver, message in made.in_flight] == [("AC", Status)]
 
 
@@ -518,17 +520,17 @@ def bad_blocks(made):
     large = Batch("AA", 0, (made.entry(), made.entry()))
 
     def block(batch, *, turn=1, height=1, signer="AA", **more):
-        return Signed(header(made, height, turn, signer, batch, parent=None, **more), batch)
+        return SignedBlock(header(made, height, turn, signer, batch, parent=None, **more), batch)
 
     sound = block(good).header
     forged = Header(0, 1, 1, sound.parent, sound.batch, (), "AA", bytes(64))
     return {
-        refusals.MALFORMED: Signed(Header(0, 1, 0, b"", sound.batch, (), "AA", bytes(64)), good),
+        refusals.MALFORMED: SignedBlock(Header(0, 1, 0, b"", sound.batch, (), "AA", bytes(64)), good),
         refusals.OTHER_EPOCH: block(good, epoch=1),
-        refusals.WRONG_DIGEST: Signed(sound, large),
+        refusals.WRONG_DIGEST: SignedBlock(sound, large),
         refusals.WRONG_SIZE: block(large),
         refusals.WRONG_TIME: block(Batch("AA", 3_600_000_000, ())),
-        refusals.BAD_SIGNATURE: Signed(forged, good),
+        refusals.BAD_SIGNATURE: SignedBlock(forged, good),
         refusals.UNACCEPTABLE: block(unsigned),
         refusals.OUT_OF_TURN: block(Batch("AB", 0, ()), signer="AB"),
     }
@@ -549,7 +551,7 @@ def test_blocks_that_hang_in_the_air_are_kept_in_a_bounded_number():
     for turn in range(2, MAX_ORPHANS + 10):
         batch = Batch("AA", 0, ())
         parent = header(made, turn, turn, "AA", batch, parent=parent)
-        made.give("AC", "AA", Signed(parent, batch))
+        made.give("AC", "AA", SignedBlock(parent, batch))
 
     chain = made.places["AC"].core._replica.chain
     assert len(chain) == MAX_ORPHANS
@@ -561,7 +563,7 @@ def test_a_second_block_of_one_turn_is_evidence():
     made = cluster()
     blocks = [Batch("AA", 0, (made.entry(),)) for _ in range(2)]
     for batch in blocks:
-        made.give("AC", "AA", Signed(header(made, 1, 1, "AA", batch, parent=None), batch))
+        made.give("AC", "AA", SignedBlock(header(made, 1, 1, "AA", batch, parent=None), batch))
 
     assert made.reasons() == [refusals.SECOND_BLOCK]
     (evidence,) = made.seen(Contradicted)
@@ -569,7 +571,7 @@ def test_a_second_block_of_one_turn_is_evidence():
 
     # Somebody else in AA's turn is no contradiction of AA.
     other = Batch("AB", 0, ())
-    made.give("AC", "AB", Signed(header(made, 1, 1, "AB", other, parent=None), other))
+    made.give("AC", "AB", SignedBlock(header(made, 1, 1, "AB", other, parent=None), other))
     assert made.reasons() == [refusals.SECOND_BLOCK] * 2
     assert len(made.seen(Contradicted)) == 1
 
@@ -585,8 +587,8 @@ def test_messages_that_make_no_sense_are_refused():
     for message, reason in (
         (FinalityProof(()), refusals.UNKNOWN_KIND),
         (Status(LARGEST + 1, 0, 0, 0, asks=False), refusals.MALFORMED),
-        (GiveUp(0, LARGEST + 1, 0, bytes(32)), refusals.MALFORMED),
-        (GiveUp(7, 1, 0, bytes(32)), refusals.OTHER_EPOCH),
+        (TurnTimeout(0, LARGEST + 1, 0, bytes(32)), refusals.MALFORMED),
+        (TurnTimeout(7, 1, 0, bytes(32)), refusals.OTHER_EPOCH),
         (CatchUp(0), refusals.MALFORMED),
         (Decided(LARGEST, batch, proof), refusals.NOT_WANTED),
     ):

@@ -6,7 +6,7 @@ import pytest
 
 import ipchain
 from ipchain.consensus.authority.core import AuthorityCore
-from ipchain.consensus.authority.messages import CatchUp, GiveUp, Status
+from ipchain.consensus.authority.messages import CatchUp, Status, TurnTimeout
 from ipchain.consensus.authority.readmission import Readmission
 from ipchain.consensus.authority.rotation import first_of, lap_of, last_of
 from ipchain.consensus.authority.settings import AuthoritySettings
@@ -112,7 +112,7 @@ def test_an_office_that_gives_up_every_lap_at_once_ends_few_of_them(has_load, ex
     for _ in range(25):
         if cluster.places["AB"].core.status.leader == "AE":
             own_turns.add(cluster.now)  # any signer can end a lap in its own turn
-        give_up = GiveUp(0, last_of(find_lap(cluster)), 0, bytes(32))
+        give_up = TurnTimeout(0, last_of(find_lap(cluster)), 0, bytes(32))
         for office in ("AA", "AB", "AC", "AD") * 2:
             cluster.give(office, "AE", give_up)
         if has_load:
@@ -154,7 +154,7 @@ def test_an_idle_network_is_quiet_after_an_office_has_caught_up():
     result = ipchain.run(ipchain.load(INPUTS / "authority-lap.ipchain.yaml"))
 
     result.assert_holds()
-    assert not [at for at, sent in result.trace.only(Sent) if sent.kind == "GiveUp" and at > 50 * SECOND]
+    assert not [at for at, sent in result.trace.only(Sent) if sent.kind == "TurnTimeout" and at > 50 * SECOND]
 
 
 @pytest.mark.slow

@@ -10,7 +10,7 @@ from ipchain.consensus.core import Broadcast, Commit, Observe, Persist, Send, wi
 from ipchain.consensus.hub import refusals
 from ipchain.consensus.hub.core import core_for, hub_of, learner_core
 from ipchain.consensus.hub.follower import ASK
-from ipchain.consensus.hub.messages import LARGEST, Held, Missed, Ordered, Seal, Standing
+from ipchain.consensus.hub.messages import LARGEST, Ack, Fetch, HubHeartbeat, OrderedBatch, Seal
 from ipchain.consensus.hub.orderer import BATCH, REMIND
 from ipchain.consensus.hub.seals import PURPOSE, ordered, seal_holds, sealed_by, statement
 from ipchain.consensus.hub.settings import HubSettings
@@ -49,7 +49,7 @@ def test_what_is_filed_anywhere_is_on_every_ledger_after_one_message_of_the_hub(
     said = made.deliver()
 
     assert [made.entries(office) for office in made.offices] == [[entry.digest]] * 4
-    assert [type(message) for _, _, message in said] == [Ordered] * 3 + [Held] * 3
+    assert [type(message) for _, _, message in said] == [OrderedBatch] * 3 + [Ack] * 3
 
 
 def test_a_token_is_signed_by_the_authority_alone_and_names_what_was_stamped():
@@ -209,7 +209,7 @@ def test_a_reminder_goes_to_those_who_were_silent_only():
 def test_a_lost_acknowledgement_is_said_again():
     made = cluster()
     made.file()
-    made.deliver(lambda _sender, _receiver, message: type(message) is not Held)
+    made.deliver(lambda _sender, _receiver, message: type(message) is not Ack)
     made.pass_time(2 * SECOND)
 
     assert made.places["AA"].timers == {}
@@ -273,8 +273,8 @@ def bad_decisions(made):
     return {
         refusals.MALFORMED: decision(made, LARGEST + 1),
         refusals.NOT_THE_HUB: decision(made, 1, hub="AC"),
-        refusals.WRONG_DIGEST: Ordered(other.batch, good.seal),
-        refusals.BAD_SIGNATURE: Ordered(good.batch, Seal(1, good.batch.digest, "AA", bytes(64))),
+        refusals.WRONG_DIGEST: OrderedBatch(other.batch, good.seal),
+        refusals.BAD_SIGNATURE: OrderedBatch(good.batch, Seal(1, good.batch.digest, "AA", bytes(64))),
         refusals.UNACCEPTABLE: decision(made, 1, unsigned),
         refusals.NOT_WANTED: decision(made, 2 * PAGE + 1),
     }
@@ -292,17 +292,17 @@ def test_a_decision_that_is_not_to_be_believed_is_refused_with_its_reason(reason
 @pytest.mark.parametrize(
     ("receiver", "sender", "message", "reason"),
     [
-        ("AA", "ZZ", Held(0), refusals.STRANGER),
-        ("AA", "AA", Held(0), refusals.STRANGER),
-        ("AA", "AB", Held(1), refusals.BEYOND_LEDGER),
-        ("AA", "AB", Missed(0), refusals.MALFORMED),
-        ("AA", "AB", Standing(0), refusals.UNKNOWN_KIND),
-        ("AB", "ZZ", Missed(1), refusals.STRANGER),
-        ("AB", "AB", Missed(1), refusals.STRANGER),
-        ("AB", "AC", Missed(0), refusals.MALFORMED),
-        ("AB", "AC", Standing(1), refusals.NOT_THE_HUB),
-        ("AB", "AA", Standing(-1), refusals.MALFORMED),
-        ("AB", "AC", Held(1), refusals.UNKNOWN_KIND),
+        ("AA", "ZZ", Ack(0), refusals.STRANGER),
+        ("AA", "AA", Ack(0), refusals.STRANGER),
+        ("AA", "AB", Ack(1), refusals.BEYOND_LEDGER),
+        ("AA", "AB", Fetch(0), refusals.MALFORMED),
+        ("AA", "AB", HubHeartbeat(0), refusals.UNKNOWN_KIND),
+        ("AB", "ZZ", Fetch(1), refusals.STRANGER),
+        ("AB", "AB", Fetch(1), refusals.STRANGER),
+        ("AB", "AC", Fetch(0), refusals.MALFORMED),
+        ("AB", "AC", HubHeartbeat(1), refusals.NOT_THE_HUB),
+        ("AB", "AA", HubHeartbeat(-1), refusals.MALFORMED),
+        ("AB", "AC", Ack(1), refusals.UNKNOWN_KIND),
     ],
 )
 def test_a_message_out_of_place_is_refused_with_its_reason(receiver, sender, message, reason):
@@ -340,8 +340,8 @@ def test_a_learner_copies_everything_and_says_nothing_that_counts():
 
     assert made.heights() == [PAGE + 3] * 4
     assert made.places["AD"].core.status.role == "quarantined"
-    assert {type(message) for sender, _, message in said if sender == "AD"} == {Missed}
-    made.give("AD", "AB", Ordered(*made.places["AB"].ledger.decision(1)))
+    assert {type(message) for sender, _, message in said if sender == "AD"} == {Fetch}
+    made.give("AD", "AB", OrderedBatch(*made.places["AB"].ledger.decision(1)))
     assert made.places["AD"].timers.keys() == {ASK}
 
 
@@ -383,7 +383,7 @@ def test_members_are_those_of_the_height_at_hand():
     made.file()
     made.deliver()
     made.roster.change_membership(1, type(made.roster.at(0))((Member("AA"), Member("AB"))))
-    made.give("AA", "AC", Held(1))
+    made.give("AA", "AC", Ack(1))
 
     assert made.reasons() == [refusals.STRANGER]
 

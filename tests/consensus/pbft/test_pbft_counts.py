@@ -20,7 +20,7 @@ def test_a_decision_without_faults_takes_exactly_2n_n_minus_1_messages_and_three
     net.run(3 * DELAY_US)
     assert net.counts["PrePrepare"] == members - 1
     assert net.counts["Prepare"] == (members - 1) ** 2
-    assert net.counts["CommitVote"] == members * (members - 1)
+    assert net.counts["Commit"] == members * (members - 1)
     assert sum(net.counts.values()) == 2 * members * (members - 1)
     moments = [now for now, _, event in net.events if isinstance(event, QuorumReached)]
     assert moments == [3 * DELAY_US] * members

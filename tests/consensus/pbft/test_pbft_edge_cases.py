@@ -55,7 +55,7 @@ def without_its_body():
     proof = net.prepared_certificate(0, 1, batch.digest, (1, 2))
     changes = [net.view_change(index, 1, proof) for index in (0, 1, 2)]
     told(net, 1, net.new_view(1, changes, ((1, batch.digest),)))
-    assert said(net, m.BatchWanted)
+    assert said(net, m.BatchRequest)
     assert not said(net, m.Prepare)
     return net, batch
 
@@ -64,11 +64,11 @@ def test_a_missing_body_is_taken_from_no_office_who_gives_another_or_one_without
     net, batch = without_its_body()
     stripped = Batch(batch.proposer, batch.proposed_at, (SignedTransaction(net.entry(5).body, b"\0" * 64),))
     assert stripped.digest == batch.digest
-    told(net, 1, m.BatchGiven(1, net.batch(6)))
-    told(net, 1, m.BatchGiven(1, stripped))
+    told(net, 1, m.BatchResponse(1, net.batch(6)))
+    told(net, 1, m.BatchResponse(1, stripped))
     assert net.reasons(net.offices[ME]) == [refusals.WRONG_DIGEST, refusals.UNACCEPTABLE]
     assert not said(net, m.Prepare)
-    told(net, 2, m.BatchGiven(1, batch))
+    told(net, 2, m.BatchResponse(1, batch))
     assert {vote.digest for vote in said(net, m.Prepare)} == {batch.digest}
 
 
@@ -85,17 +85,17 @@ def test_a_body_that_was_missing_before_a_crash_is_asked_for_again_and_one_that_
         net.crash(me)
         net.sent.clear()
         net.start(me)
-        assert bool(said(net, m.BatchWanted)) is wanted
+        assert bool(said(net, m.BatchRequest)) is wanted
         assert bool(said(net, m.Prepare)) is not wanted
-        told(net, 2, m.BatchGiven(1, batch))
+        told(net, 2, m.BatchResponse(1, batch))
 
 
 def test_the_body_of_an_old_decision_is_given_from_the_ledger():
     net = quiet()
     for sequence in range(1, 6):
         told(net, 1, decided(net, sequence))
-    wanted = m.BatchWanted(2, net.batch(2).digest)
-    assert told(net, 1, wanted) == (Send(net.offices[1], m.BatchGiven(2, net.batch(2))),)
+    wanted = m.BatchRequest(2, net.batch(2).digest)
+    assert told(net, 1, wanted) == (Send(net.offices[1], m.BatchResponse(2, net.batch(2))),)
 
 
 # ---- votes ----------------------------------------------------------------------------------------
@@ -121,9 +121,9 @@ def test_votes_for_a_proposal_that_the_primary_has_yet_to_make_count_once_it_is_
     net = quiet()
     for index in (1, 2):
         net.give(net.offices[0], net.offices[index], net.prepare(index, 0, 1, net.batch(1).digest))
-    assert not said(net, m.CommitVote, 0)
+    assert not said(net, m.Commit, 0)
     net.submit(1, to=net.offices[:1])
-    assert said(net, m.CommitVote, 0)
+    assert said(net, m.Commit, 0)
 
 
 # ---- decisions and checkpoints --------------------------------------------------------------------
@@ -254,18 +254,18 @@ def test_a_view_change_that_was_told_otherwise_to_the_new_primary_is_asked_for()
     net = quiet()
     told(net, 0, net.view_change(0, 1, net.prepared_certificate(0, 1, net.batch(1).digest, (1, 2))))
     names = tuple(digest_of(net.view_change(index, 1)) for index in (0, 1, 2))
-    told(net, 1, m.NewViewInBrief(1, names, (), b""))
-    assert said(net, m.ViewChangesWanted) == [m.ViewChangesWanted(1, names)]
+    told(net, 1, m.NewViewDigests(1, names, (), b""))
+    assert said(net, m.ViewChangeFetch) == [m.ViewChangeFetch(1, names)]
 
 
 def test_view_changes_are_given_only_for_the_view_that_this_office_shows():
     net = quiet()
     changes = [net.view_change(index, 1) for index in (0, 1, 2)]
     names = tuple(map(digest_of, changes))
-    assert told(net, 0, m.ViewChangesWanted(1, names)) == ()
+    assert told(net, 0, m.ViewChangeFetch(1, names)) == ()
     told(net, 1, net.new_view(1, changes, ()))
-    assert told(net, 0, m.ViewChangesWanted(2, names)) == ()
-    assert [effect.message.view_change for effect in told(net, 0, m.ViewChangesWanted(1, names))] == changes
+    assert told(net, 0, m.ViewChangeFetch(2, names)) == ()
+    assert [effect.message.view_change for effect in told(net, 0, m.ViewChangeFetch(1, names))] == changes
 
 
 def test_between_two_views_an_office_has_nothing_to_show_to_an_office_that_asks_for_an_older_one():
@@ -306,7 +306,7 @@ def test_what_members_of_the_next_epoch_say_too_early_counts_when_it_begins():
     for index in (1, 4):
         told(net, index, net.prepare(index, EPOCH_STRIDE, LAST + 1, batch.digest))
     net.run(100 * MS)
-    assert {(vote.view, vote.sequence) for vote in said(net, m.CommitVote) if vote.digest == batch.digest} == {
+    assert {(vote.view, vote.sequence) for vote in said(net, m.Commit) if vote.digest == batch.digest} == {
         (EPOCH_STRIDE, LAST + 1)
     }
 

@@ -5,7 +5,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ipchain.consensus.core import NOTHING
-from ipchain.consensus.pbft.messages import CommitVote, Prepare
+from ipchain.consensus.pbft.messages import Commit, Prepare
 from ipchain.foundation.names import OfficeId
 from tests.support.consensus.pbft_network import Net
 
@@ -61,7 +61,7 @@ def test_with_and_without_a_fast_path_a_replica_answers_and_remembers_the_same(s
         assert memory_of(fast.replica(ME)) == memory_of(plain.replica(ME)), words
 
 
-@pytest.mark.parametrize(("kind", "handled"), [("prepare", Prepare), ("commit", CommitVote)])
+@pytest.mark.parametrize(("kind", "handled"), [("prepare", Prepare), ("commit", Commit)])
 def test_of_the_votes_of_a_quorum_only_the_last_gets_through(kind, handled):
     net = Net(MEMBERS)
     net.start(net.offices[ME])

@@ -3,7 +3,7 @@
 from msgspec.structs import replace
 
 from ipchain.consensus.pbft.certificates import prepared_certificate_holds
-from ipchain.consensus.pbft.messages import Checkpoint, CommitVote, NewView, Prepare, PrePrepare, ReadReply, ViewChange
+from ipchain.consensus.pbft.messages import Checkpoint, Commit, NewView, Prepare, PrePrepare, ReadReply, ViewChange
 from tests.support.consensus.pbft_network import MS, Net
 from tests.support.consensus.pbft_reads import asks, confirmed
 
@@ -118,7 +118,7 @@ def test_a_copy_is_not_the_latest_while_those_who_know_of_more_have_just_come_ba
     is_cut = True
 
     def fate(sender, receiver, message):
-        lost = receiver == reader or (type(message) is CommitVote and receiver != first)
+        lost = receiver == reader or (type(message) is Commit and receiver != first)
         return () if is_cut and lost else (10 * MS,)
 
     net.fate = fate

@@ -238,19 +238,19 @@ CASES = {
         refusals.BAD_VIEW_CHANGE,
     ),
     "a new view with a proposal nobody signed": (1, _unsigned_proposal, refusals.BAD_SIGNATURE),
-    "a new view in brief, beyond all": (1, lambda _: m.NewViewInBrief(HUGE, (), (), b""), refusals.MALFORMED),
-    "a new view in brief of half a name": (1, lambda _: m.NewViewInBrief(1, (b"x",), (), b""), refusals.MALFORMED),
+    "a new view in brief, beyond all": (1, lambda _: m.NewViewDigests(HUGE, (), (), b""), refusals.MALFORMED),
+    "a new view in brief of half a name": (1, lambda _: m.NewViewDigests(1, (b"x",), (), b""), refusals.MALFORMED),
     "a new view in brief of two": (
         1,
-        lambda n: m.NewViewInBrief(1, (n.batch(1).digest, n.batch(2).digest), (), b""),
+        lambda n: m.NewViewDigests(1, (n.batch(1).digest, n.batch(2).digest), (), b""),
         refusals.TOO_FEW_VIEW_CHANGES,
     ),
     "a new view in brief with a double": (
         1,
-        lambda n: m.NewViewInBrief(1, (n.batch(1).digest,) * 3, (), b""),
+        lambda n: m.NewViewDigests(1, (n.batch(1).digest,) * 3, (), b""),
         refusals.REPEATED_MEMBER,
     ),
-    "a view change nobody asked for": (1, lambda n: m.ViewChangeGiven(n.view_change(0, 1)), refusals.NOT_WANTED),
+    "a view change nobody asked for": (1, lambda n: m.ViewChangeFetchReply(n.view_change(0, 1)), refusals.NOT_WANTED),
     "a status from nowhere": (1, lambda _: m.Status(-1, True, 0, 0, False), refusals.MALFORMED),
     "a status beyond all": (1, lambda _: m.Status(0, True, 0, HUGE, True), refusals.MALFORMED),
     "a question from zero": (1, lambda _: m.CatchUp(0, True, 0, 0), refusals.MALFORMED),
@@ -285,9 +285,9 @@ CASES = {
         refusals.NOT_WANTED,
     ),
     "a read without a proper number": (1, lambda _: m.ReadRequest(HUGE), refusals.MALFORMED),
-    "a body nobody asked for": (1, lambda n: m.BatchGiven(7, n.batch(2)), refusals.NOT_WANTED),
-    "a body wanted at no height": (1, lambda n: m.BatchWanted(-1, n.batch(2).digest), refusals.MALFORMED),
-    "a body wanted by half a name": (1, lambda _: m.BatchWanted(1, b"x"), refusals.MALFORMED),
+    "a body nobody asked for": (1, lambda n: m.BatchResponse(7, n.batch(2)), refusals.NOT_WANTED),
+    "a body wanted at no height": (1, lambda n: m.BatchRequest(-1, n.batch(2).digest), refusals.MALFORMED),
+    "a body wanted by half a name": (1, lambda _: m.BatchRequest(1, b"x"), refusals.MALFORMED),
 }
 
 
@@ -460,7 +460,7 @@ CHANGES = st.builds(m.ViewChange, INTEGERS, NAMES, STABLE, st.lists(PROVEN, max_
 ANYTHING = st.one_of(
     st.builds(m.PrePrepare, INTEGERS, INTEGERS, DIGESTS, SIGNATURES, BATCHES),
     st.builds(m.Prepare, INTEGERS, INTEGERS, DIGESTS, SIGNATURES),
-    st.builds(m.CommitVote, INTEGERS, INTEGERS, DIGESTS, SIGNATURES),
+    st.builds(m.Commit, INTEGERS, INTEGERS, DIGESTS, SIGNATURES),
     st.builds(m.Checkpoint, INTEGERS, DIGESTS, SIGNATURES),
     STABLE,
     COMMITS,
@@ -473,21 +473,21 @@ ANYTHING = st.one_of(
         SIGNATURES,
     ),
     st.builds(
-        m.NewViewInBrief,
+        m.NewViewDigests,
         INTEGERS,
         st.lists(DIGESTS, max_size=4).map(tuple),
         st.lists(st.builds(m.ReissuedPrePrepare, INTEGERS, DIGESTS, SIGNATURES), max_size=3).map(tuple),
         SIGNATURES,
     ),
-    st.builds(m.ViewChangesWanted, INTEGERS, st.lists(DIGESTS, max_size=4).map(tuple)),
-    st.builds(m.ViewChangeGiven, CHANGES),
+    st.builds(m.ViewChangeFetch, INTEGERS, st.lists(DIGESTS, max_size=4).map(tuple)),
+    st.builds(m.ViewChangeFetchReply, CHANGES),
     st.builds(m.Status, INTEGERS, st.booleans(), INTEGERS, INTEGERS, st.booleans()),
     st.builds(m.CatchUp, INTEGERS, st.booleans(), INTEGERS, INTEGERS),
     st.builds(m.Decided, INTEGERS, BATCHES, COMMITS),
-    st.builds(m.BatchWanted, INTEGERS, DIGESTS),
+    st.builds(m.BatchRequest, INTEGERS, DIGESTS),
     st.builds(m.ReadRequest, INTEGERS),
     st.builds(m.ReadReply, INTEGERS, INTEGERS),
-    st.builds(m.BatchGiven, INTEGERS, BATCHES),
+    st.builds(m.BatchResponse, INTEGERS, BATCHES),
 )
 
 

@@ -26,7 +26,7 @@ def test_sixty_drawn_schedules_break_no_predicate_and_commit_everything_after_he
         "carried over several view changes",
         "gap filled by a null request",
         "different checkpoints in V",
-        "BatchGiven",
+        "BatchResponse",
         "Decided",
         "CheckpointCertificate",
         "restarts",

@@ -63,9 +63,7 @@ def committed_at_one_only(members):
     hidden = net.offices[-1]
 
     def fate(source, receiver, message):
-        secret = type(message) is m.Decided or (
-            type(message) is m.CommitVote and message.view == 0 and receiver != hidden
-        )
+        secret = type(message) is m.Decided or (type(message) is m.Commit and message.view == 0 and receiver != hidden)
         return () if secret else (10 * MS,)
 
     net.fate = fate
@@ -93,7 +91,7 @@ def test_a_value_decided_at_one_office_is_carried_over_two_failed_view_changes()
     net.crash(hidden)
     net.crash(net.offices[0])
     # Views 1 and 2 start, but no vote of them arrives anywhere.
-    stopped = drop("Prepare", "PrePrepare", "CommitVote")
+    stopped = drop("Prepare", "PrePrepare", "Commit")
     free = drop()
 
     def fate(*parcel):
@@ -297,11 +295,11 @@ def test_a_missing_body_is_fetched_by_its_digest():
     net.submit(1)
     net.run(15 * MS)
     net.crash(net.offices[0])
-    net.fate = drop("CommitVote")
+    net.fate = drop("Commit")
     net.run(40 * MS)
     net.fate = drop()
     assert net.run(5_000 * MS, until=lambda: net.heights()[1:] == [1, 1, 1])
-    assert net.counts["BatchGiven"] > 0
+    assert net.counts["BatchResponse"] > 0
     assert net.core(3).status.round == 1
 
 

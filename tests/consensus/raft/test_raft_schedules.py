@@ -39,7 +39,7 @@ def test_members_come_and_go_and_the_lead_is_handed_over_under_the_same_faults(n
     for seed in seeds:
         network = run_schedule(seed, n, changes=True)
         seen.update(network.guard.probes)
-        seen.update({kind: network.counts[kind] for kind in ("StandNow", "ClaimLead")})
+        seen.update({kind: network.counts[kind] for kind in ("TimeoutNow", "TransferRequestVote")})
     assert min(seen.values()) >= 10, seen
 
 

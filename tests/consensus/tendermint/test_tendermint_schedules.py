@@ -23,7 +23,7 @@ def test_sixty_drawn_schedules_break_no_predicate_and_decide_everything_after_he
         assert set(net.reasons()) <= refusals.ALL
         assert all(count == 1 for office in net.offices for count in net.places[office].done.values()), seed
         seen += probes(net)
-    rare = ("proposed again with its polka", "decided in a later round", "Decided", "BodyGiven", "Polka")
+    rare = ("proposed again with its polka", "decided in a later round", "Decided", "BlockResponse", "Polka")
     assert all(seen[what] >= 3 for what in rare), seen
 
 

@@ -128,7 +128,7 @@ def test_a_view_can_change_whatever_was_prepared_between_the_watermarks(row):
     full = new_view(members, 2 * interval)
     assert not is_sent(full)
     assert is_sent(abbreviate_if_large(full))
-    assert is_sent(pbft.ViewChangeGiven(full.view_changes[0]))
+    assert is_sent(pbft.ViewChangeFetchReply(full.view_changes[0]))
 
 
 @pytest.mark.parametrize("members", [4, 7, 16, 31])
@@ -137,4 +137,4 @@ def test_the_largest_new_view_that_travels_as_it_is_fits_a_frame(members):
     prepared = (message_sizes.MOST_SIGNATURES - none) // (one - none)
     assert f"{message_sizes.MOST_SIGNATURES:,} signatures" in PAGE
     assert is_sent(new_view(members, prepared))
-    assert type(abbreviate_if_large(new_view(members, prepared + 1))) is pbft.NewViewInBrief
+    assert type(abbreviate_if_large(new_view(members, prepared + 1))) is pbft.NewViewDigests

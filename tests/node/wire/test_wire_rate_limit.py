@@ -275,6 +275,6 @@ def test_every_kind_has_a_class_and_the_heavy_ones_are_sync():
     may_wait = {"relay", "relay-probe", "relay-wanted"}
     may_wait |= {"record-wanted", "endorsement-wanted", "endorsement-given", "notes", "evidence"}
     assert of_class[Traffic.CLIENT] == may_wait, "what may wait behind everything else"
-    assert {"catch-up", "decided", "batch-wanted", "batch-given", "record-given"} <= of_class[Traffic.SYNC]
+    assert {"catch-up", "decided", "batch-request", "batch-response", "record-given"} <= of_class[Traffic.SYNC]
     assert {"prepare", "commit", "append-entries", "request-vote", "view-change"} <= of_class[Traffic.CONSENSUS]
     assert MAX_PAYLOAD_BYTES < MAX_FRAME_BYTES

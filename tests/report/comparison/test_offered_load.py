@@ -101,6 +101,6 @@ def test_stored_runs_are_marked_too(tmp_path, monkeypatch, capsys):
     capsys.readouterr()
 
     folders = [str(path.parent) for count in ("4", "10") for path in (tmp_path / count).glob("scale*/summary.json")]
-    assert main(["compare", *folders, "--metrics", "throughput,messages_per_block.Ordered", "--json"]) == 0
+    assert main(["compare", *folders, "--metrics", "throughput,messages_per_block.OrderedBatch", "--json"]) == 0
     figures = json.loads(capsys.readouterr().out)["figures"]
     assert [figure["differences"][0]["offered_load_differs"] for figure in figures] == [True, False]

@@ -29,11 +29,11 @@ LEADER = "X00"
 
 AGREEMENT = {
     "raft": ("AppendEntries", "AppendAccepted"),
-    "pbft": ("PrePrepare", "Prepare", "CommitVote"),
-    "hub": ("Ordered", "Held"),
+    "pbft": ("PrePrepare", "Prepare", "Commit"),
+    "hub": ("OrderedBatch", "Ack"),
     "hotstuff": ("Proposal", "Vote", "QuorumCertificate"),
     "tendermint": ("Proposal", "Prevote", "Precommit"),
-    "authority": ("Signed",),
+    "authority": ("SignedBlock",),
 }
 SETTINGS = {
     "raft": RaftSettings,

@@ -9,9 +9,9 @@ from ipchain.consensus.pbft import records as pbft_records
 from ipchain.consensus.tendermint import messages as tendermint
 
 AuthorityMessage = (
-    authority.Signed
-    | authority.GiveUp
-    | authority.ForwardedGiveUp
+    authority.SignedBlock
+    | authority.TurnTimeout
+    | authority.ForwardedTimeout
     | authority.Status
     | authority.CatchUp
     | authority.Decided
@@ -26,23 +26,23 @@ HotStuffMessage = (
     | hotstuff.CatchUp
     | hotstuff.Decided
 )
-HubMessage = hub.Ordered | hub.Held | hub.Standing | hub.Missed
+HubMessage = hub.OrderedBatch | hub.Ack | hub.HubHeartbeat | hub.Fetch
 PbftMessage = (
     pbft.PrePrepare
     | pbft.Prepare
-    | pbft.CommitVote
+    | pbft.Commit
     | pbft.Checkpoint
     | pbft.CheckpointCertificate
     | pbft.ViewChange
     | pbft.NewView
-    | pbft.NewViewInBrief
-    | pbft.ViewChangesWanted
-    | pbft.ViewChangeGiven
+    | pbft.NewViewDigests
+    | pbft.ViewChangeFetch
+    | pbft.ViewChangeFetchReply
     | pbft.Status
     | pbft.CatchUp
     | pbft.Decided
-    | pbft.BatchWanted
-    | pbft.BatchGiven
+    | pbft.BatchRequest
+    | pbft.BatchResponse
     | pbft.ReadRequest
     | pbft.ReadReply
 )
@@ -54,8 +54,8 @@ TendermintMessage = (
     | tendermint.Status
     | tendermint.CatchUp
     | tendermint.Decided
-    | tendermint.BodyWanted
-    | tendermint.BodyGiven
+    | tendermint.BlockRequest
+    | tendermint.BlockResponse
 )
 HotStuffRecord = hotstuff_records.VoteRecord | hotstuff_records.TimeoutRecord
 PbftRecord = (

@@ -10,10 +10,10 @@ from ipchain.consensus.pbft.epochs import next_epoch
 from ipchain.consensus.pbft.messages import (
     Checkpoint,
     CheckpointCertificate,
+    Commit,
     CommitCertificate,
-    CommitVote,
     NewView,
-    NewViewInBrief,
+    NewViewDigests,
     Prepare,
     PreparedCertificate,
     PrePrepare,
@@ -84,16 +84,16 @@ class PbftSafety(Safety):
     def said(self, place, message):
         """Check a message of an honest office against its durable records."""
         office, kind = place.office, type(message)
-        if kind in {PrePrepare, Prepare, CommitVote}:
+        if kind in {PrePrepare, Prepare, Commit}:
             view, sequence, digest = message.view, message.sequence, message.digest
-            phase = "commit" if kind is CommitVote else "prepare"
-            name = "P-I2 CommitLock" if kind is CommitVote else "P-I1 PrepareLock"
+            phase = "commit" if kind is Commit else "prepare"
+            name = "P-I2 CommitLock" if kind is Commit else "P-I1 PrepareLock"
             self.require(
                 self.votes.setdefault((office, phase, view, sequence), digest) == digest, name, office, message
             )
             self.require(view >= self.left_for[office], "P-I8 ViewMonotone", office, message)
             self.require(self.belongs(office, view, sequence), "P-80 Epoch", office, message)
-            if kind is CommitVote:
+            if kind is Commit:
                 supporters = self.support.get((view, sequence, digest), set()) | self.faulty
                 self.require(len(supporters) >= self.members_of(view)[1], "P-I4 CommitSupported", office, message)
                 durable = any(
@@ -113,7 +113,7 @@ class PbftSafety(Safety):
             self.require(ViewChangeRecord(message) in place.records, "P-I16 SpeakAfterDurable", office, message)
         elif kind is NewView:
             self.require(NewViewRecord(message) in place.records, "P-I16 SpeakAfterDurable", office, message)
-        elif kind is NewViewInBrief:
+        elif kind is NewViewDigests:
             entered = [one.new_view.signature for one in place.records if isinstance(one, NewViewRecord)]
             self.require(message.signature in entered, "P-I16 SpeakAfterDurable", office, message)
 
@@ -201,7 +201,7 @@ class Net(TimedCluster):
         return Prepare(view, sequence, digest, self.signed(index, vote_statement("prepare", view, sequence, digest)))
 
     def commit(self, index, view, sequence, digest):
-        return CommitVote(view, sequence, digest, self.signed(index, vote_statement("commit", view, sequence, digest)))
+        return Commit(view, sequence, digest, self.signed(index, vote_statement("commit", view, sequence, digest)))
 
     def checkpoint(self, index, sequence, digest):
         return Checkpoint(sequence, digest, self.signed(index, checkpoint_statement(0, sequence, digest)))

@@ -3,7 +3,7 @@
 from collections import Counter
 from functools import partial
 
-from ipchain.consensus.pbft.messages import CommitVote, NewView, Prepare, PrePrepare
+from ipchain.consensus.pbft.messages import Commit, NewView, Prepare, PrePrepare
 from ipchain.ledger.block import Batch
 from tests.support.consensus.fault_schedule import CHAOS_US, Schedule
 from tests.support.consensus.pbft_network import MS, QUICK, Net
@@ -64,7 +64,7 @@ def equivocator(net, index):
             return (
                 net.new_view(message.view, message.view_changes, [(c.sequence, c.digest) for c in message.carried[1:]]),
             )
-        if kind in {Prepare, CommitVote} and message.digest in others:
+        if kind in {Prepare, Commit} and message.digest in others:
             make = net.prepare if kind is Prepare else net.commit
             return (message, make(index, message.view, message.sequence, others[message.digest]))
         return (message,)
@@ -83,7 +83,7 @@ def probes(net):
         seen["carried over several view changes"] += any(proof.view < message.view - 1 for proof in prepared)
         seen["gap filled by a null request"] += any(item.sequence not in shown for item in message.carried)
         seen["different checkpoints in V"] += len({c.stable.sequence for c in message.view_changes}) > 1
-    for kind in ("BatchGiven", "Decided", "CheckpointCertificate"):
+    for kind in ("BatchResponse", "Decided", "CheckpointCertificate"):
         seen[kind] += net.counts[kind]
     seen["epochs"] += len(net.safety.epochs) - 1
     seen["restarts"] += net.lives.total() - len(net.offices)

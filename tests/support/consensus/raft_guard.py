@@ -32,13 +32,13 @@ from ipchain.consensus.raft.messages import (
     AppendEntries,
     AppendRefused,
     ChangeEntry,
-    ClaimLead,
     HardState,
     Heartbeat,
     HeartbeatReply,
     LogRecord,
     RequestVote,
     RequestVoteReply,
+    TransferRequestVote,
 )
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import CopyConfirmed, LeaderChosen, QuorumReached, RoundEntered, SteppedDown, VoteCast
@@ -54,7 +54,7 @@ BOUND = {
     HeartbeatReply,
     RequestVote,
     RequestVoteReply,
-    ClaimLead,
+    TransferRequestVote,
 }
 """Messages that show the term of their sender as its own."""
 
@@ -177,7 +177,7 @@ class Guard(Safety):
             case RequestVoteReply(term=term, granted=True):
                 assert to is not None
                 self._on_vote(me, term, to)
-            case RequestVote(term=term) | ClaimLead(term=term):
+            case RequestVote(term=term) | TransferRequestVote(term=term):
                 self._on_vote(me, term, me)
             case AppendEntries(previous_index=previous, entries=entries) if entries:
                 if previous + 1 < self.applied[me] - 2 * self.network.settings.kept_entries:

@@ -10,7 +10,6 @@ from string import Formatter
 from ipchain.consensus.authority.replica import BEFORE_ALL as BEFORE_ALL_TURNS
 from ipchain.consensus.core import Broadcast, Commit, Observe, Persist, Send
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL
-from ipchain.consensus.labels import label_message_id
 from ipchain.consensus.pbft.request_bodies import null_request
 from ipchain.consensus.raft.messages import AppendEntries
 from ipchain.errors import EncodingError
@@ -159,7 +158,7 @@ class Wording(Formatter):
             case SteppedDown(_, number, why):
                 return f"leads {self.round_word} {number} no more ({why})"
             case Rejected(_, sender, kind, reason):
-                return f"refuses {label_message_id(kind)} of {sender}: {reason}"
+                return f"refuses {kind} of {sender}: {reason}"
             case Contradicted(_, against, phase, number):
                 return f"holds evidence against {against}: two answers to one {phase} in {self.round_word} {number}"
             case VotersChanged(_, _, voters, outgoing):
@@ -191,7 +190,7 @@ class Wording(Formatter):
 
     def struct(self, thing):
         """A message, record or certificate, by its phrase; or its kind, then what it says."""
-        kind = label_message_id(type(thing).__name__)
+        kind = type(thing).__name__
         self.learn(thing)
         for place, phrases in PHRASES.items():
             if type(thing).__module__.startswith(place) and kind in phrases:
@@ -216,7 +215,7 @@ class Wording(Formatter):
 
 def at_rest(message):
     """True for periodic messages."""
-    label = label_message_id(type(message).__name__)
+    label = type(message).__name__
     return label in AT_REST or (label == "Status" and not message.asks)
 
 

@@ -56,7 +56,7 @@ MISTAKES = (
              MessageLog._refusal, "and polka.digest == message.digest", ""),
     own_edit("G08", "tendermint", "a later polka for another value does not free a locked office to prevote",
              Algorithm.upon_proposal_with_polka, " or locked.round <= proposal.polka.round", ""),
-    own_edit("G09", "authority", "a GiveUp of an earlier lap counts for opening this one",
+    own_edit("G09", "authority", "a TurnTimeout of an earlier lap counts for opening this one",
              LapChange._heard_before, " if give_up.turn >= turn - 1", ""),
     own_edit("G10", "authority", "the shortcut to finality counts blocks, not different signers",
              made_final_by, "len(set(map(_signer, first)))", "len(first)"),

@@ -10,7 +10,7 @@ from ipchain.consensus.hotstuff.pacemaker import Pacemaker
 from ipchain.consensus.hotstuff.voting import Voting as HotStuffVoting
 from ipchain.consensus.pbft import view_changer, voting
 from ipchain.consensus.pbft.committee import Committee
-from ipchain.consensus.pbft.messages import CommitVote, Prepare
+from ipchain.consensus.pbft.messages import Commit, Prepare
 from ipchain.consensus.pbft.normal_case import NormalCase
 from ipchain.consensus.pbft.slots import Tally
 from ipchain.consensus.pbft.statements import PURPOSE, vote_statement
@@ -119,15 +119,15 @@ REPORTED = tuple(_reported(number, *row) for number, row in enumerate((
     ("raft", "ktoso/akka-raft/issues/45", "the votes of one election are kept for the next",
      edited(election.campaign, "r.votes_granted = r.my_bit", "r.votes_granted |= r.my_bit")),
     ("pbft", "Scottcjn/Rustchain/pull/2087", "votes count whatever their digest",
-     together(_counts((Prepare, CommitVote), lambda _vote, _digest, is_signed: is_signed),
+     together(_counts((Prepare, Commit), lambda _vote, _digest, is_signed: is_signed),
               edited(NormalCase.on_prepare, _SAME_DIGEST, ""), edited(NormalCase.on_commit, _SAME_DIGEST, ""))),
     ("pbft", "Scottcjn/Rustchain/issues/2081", "a COMMIT counts whatever its view",
-     together(_counts(CommitVote, lambda vote, digest, is_signed: is_signed and vote.digest == digest),
+     together(_counts(Commit, lambda vote, digest, is_signed: is_signed and vote.digest == digest),
               edited(NormalCase.on_commit, "self._slot_of(sender, message, out)",
-                     "self._slot_of(sender, CommitVote(self._replica.view, message.sequence, message.digest, b''), out)"
+                     "self._slot_of(sender, Commit(self._replica.view, message.sequence, message.digest, b''), out)"
                      " if self._replica.active else self._slot_of(sender, message, out)"))),
     ("pbft", "johnhenry/raijin/issues/5", "the signature of a COMMIT is never verified",
-     _counts(CommitVote, lambda vote, digest, _is_signed: vote.digest == digest)),
+     _counts(Commit, lambda vote, digest, _is_signed: vote.digest == digest)),
     ("pbft", "johnhenry/raijin/issues/6", "the signature of a PREPARE is never verified",
      _counts(Prepare, lambda vote, digest, _is_signed: vote.digest == digest)),
     ("pbft", "johnhenry/raijin/issues/7", "any NEW-VIEW is accepted",

@@ -5,9 +5,9 @@ Only the traffic is used, because an office that forgot a vote does not know tha
 
 from msgspec import msgpack
 
-from ipchain.consensus.authority.messages import Signed
-from ipchain.consensus.pbft.messages import CommitVote, Prepare, PrePrepare
-from ipchain.consensus.raft.messages import AppendEntries, ClaimLead, RequestVote, RequestVoteReply
+from ipchain.consensus.authority.messages import SignedBlock
+from ipchain.consensus.pbft.messages import Commit, Prepare, PrePrepare
+from ipchain.consensus.raft.messages import AppendEntries, RequestVote, RequestVoteReply, TransferRequestVote
 from ipchain.foundation.encoding import digest_of
 from ipchain.node.wire.frame import HEADER_BYTES, unpack
 from ipchain.node.wire.kinds import KINDS
@@ -36,16 +36,16 @@ class SignedVotes:
 def bound_by(message, sender, to):
     """Pairs of a question and the sender's answer, which must be the same for ever."""
     match message:
-        case RequestVote(term) | ClaimLead(term):
+        case RequestVote(term) | TransferRequestVote(term):
             return [(("vote", term), sender)]
         case RequestVoteReply(term, True):
             return [(("vote", term), to)]
         case AppendEntries(term, previous, _, entries):
             # A leader adds to its log and never changes it (Raft paper, 5.3), and a term has one leader.
             return [(("log", term, previous + place), digest_of(entry)) for place, entry in enumerate(entries, 1)]
-        case PrePrepare(view, sequence, digest) | Prepare(view, sequence, digest) | CommitVote(view, sequence, digest):
+        case PrePrepare(view, sequence, digest) | Prepare(view, sequence, digest) | Commit(view, sequence, digest):
             return [((type(message).__name__, view, sequence), digest)]
-        case Signed(header) if header.signer == sender:
+        case SignedBlock(header) if header.signer == sender:
             return [(("turn", header.turn), header.name)]
         case _:
             return []

@@ -9,14 +9,12 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass
 from xml.etree import ElementTree as ET
 
-from ipchain.consensus.labels import find_message_id, label_message_id
-
 SVG = "{http://www.w3.org/2000/svg}"
 NUMBER = r"-?\d+(?:\.\d+)?"
 SEGMENT = re.compile(rf"M({NUMBER}) ?({NUMBER})l({NUMBER}) ?({NUMBER})")
 UNITS_US = {"us": 1, "ms": 10**3, "s": 10**6, "min": 60 * 10**6, "h": 3600 * 10**6, "day": 86400 * 10**6}
 AMOUNT = re.compile(r"([\d,]+)(?:\.(\d+))?\s(us|ms|s|min|h|day)")
-PHASE_BY_KIND = {"PrePrepare": "pre-prepare", "CommitVote": "commit"}
+PHASE_BY_KIND = {"PrePrepare": "pre-prepare", "Commit": "commit"}
 ELECTION_KINDS = {"ViewChange", "NewView", "PreVote", "PreVoteReply", "RequestVote", "RequestVoteReply", "Timeout"}
 OTHERS = "others"
 
@@ -154,8 +152,7 @@ class _Comparison:
 
     def _check_column(self, column, drawn):
         name, amount, time = (text.text for text in column.findall(f"{SVG}text"))
-        heading = name.split()[0]
-        kind = find_message_id(heading) or heading
+        kind = name.split()[0]
         first_us, last_us = map(int, column.get("data-sent-us").split())
         *lost_counts, sent = (int(digits.replace(",", "")) for digits in re.findall(r"\d[\d,]*", amount))
         lost = sum(lost_counts)
@@ -197,7 +194,7 @@ class _Comparison:
                 yield f"arrow: {sender} altered no {name}"
 
     def _is_vote_for_block(self, kind):
-        is_vote = kind in {"PrePrepare", "Prepare", "CommitVote", "Proposal", "Prevote", "Precommit"}
+        is_vote = kind in {"PrePrepare", "Prepare", "Commit", "Proposal", "Prevote", "Precommit"}
         return is_vote and self.block is not None and self.title.startswith("Messages of")
 
     def _check_completeness(self, drawn):
@@ -224,7 +221,7 @@ class _Comparison:
             votes = [copy for copy in copies if (copy.kind, copy.choice) == (kind, self.block.batch)]
             expected = self._list_routes(copy for copy in votes if copy.sender in voters - byzantine)
             for column in self.columns:
-                if column[0].text == label_message_id(kind):
+                if column[0].text == kind:
                     expected -= self._read_routes(column, "seq-sent", "seq-altered", "seq-lost")
             if expected:
                 yield f"arrow: {kind} is missing for {sorted(expected)}"

@@ -24,11 +24,11 @@ STOLEN_KEYS = ROOT / "tests/simulator/live/stolen-keys.ipchain.yaml"
 
 VOTED_IN = {
     "raft": ("AppendEntries", "AppendAccepted"),
-    "pbft": ("PrePrepare", "Prepare", "CommitVote"),
+    "pbft": ("PrePrepare", "Prepare", "Commit"),
     "hotstuff": ("Proposal", "Vote"),
     "tendermint": ("Proposal", "Prevote", "Precommit"),
-    "authority": ("Signed",),
-    "hub": ("Ordered", "Held"),
+    "authority": ("SignedBlock",),
+    "hub": ("OrderedBatch", "Ack"),
 }
 """The messages of a decision, by consensus model."""
 

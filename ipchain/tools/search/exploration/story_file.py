@@ -1,6 +1,6 @@
 """Save a story (a sequence of steps that the model checker found) to a file, and replay it on later code.
 
-A message is identified by sender, receiver, type and digest. If the code does not send it any more, the replay stops
+A message is identified by sender, receiver and digest. If the code does not send it any more, the replay stops
 and names the step.
 """
 
@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Final
 
 import msgspec
+from msgspec.structs import replace
 
 from ipchain.errors import UsageError
 from ipchain.foundation.encoding import encode
@@ -86,7 +87,9 @@ def replay_story(
     story = []
     for index, saved_step in enumerate(saved.steps):
         matches = (
-            step for step in next_steps.iter_enabled_steps(state) if _to_saved_step(explored, step) == saved_step
+            step
+            for step in next_steps.iter_enabled_steps(state)
+            if _is_same_step(_to_saved_step(explored, step), saved_step)
         )
         step = next(matches, None)
         if step is None:
@@ -105,6 +108,12 @@ def _to_saved_step(explored: Exploration, step: ExplorationStep) -> SavedStep:
         return SavedStep(step.office, step.input_code)
     message_name = _identify_message(explored.next_steps.transitions.messages[step.message_id])
     return SavedStep(step.office, LOST if step.input_code == LOST else ARRIVES, message_name)
+
+
+def _is_same_step(step: SavedStep, other: SavedStep) -> bool:
+    """Compare two steps without the names of their messages, which may change. The digest covers a message's tag."""
+    route_and_digest, other_route_and_digest = (saved.letter.split()[::2] for saved in (step, other))
+    return route_and_digest == other_route_and_digest and replace(step, letter="") == replace(other, letter="")
 
 
 def _identify_message(in_flight: MessageInFlight) -> str:
