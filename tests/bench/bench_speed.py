@@ -31,7 +31,6 @@ SALE = ROOT / "tests" / "bench" / "inputs" / "sale.ipchain.yaml"
 COMMANDS = {
     "sale": ("`ipchain run` of the README's scenario", ("run", str(SALE))),
     "cable-cut": ("`ipchain run cable-cut`", ("run", "cable-cut")),
-    # Both sides must pass these seeds, and release 0.7.0 has a violation at seed 5.
     "fuzz": ("`ipchain fuzz raft`, 20 schedules", (*FUZZ, "--seeds", "20-39")),
     "madrid": ("a hundredth of `year-of-madrid`", bench_madrid.build_arguments(0.01)),
 }
