@@ -411,7 +411,7 @@ findings:
       first assignment. Costs depend on the load and the number of offices, and PBFT's data also on the leader.
     decide: "Must the ledger withstand dishonesty?"
     in_briefing: false
-    compares: {"under Raft, not under PBFT": [consensus.model]}
+    compares: {"under Raft, not under PBFT": [consensus.protocol]}
     figure:
       kind: dots
       title: "Diverged, of {runs} runs"
@@ -491,7 +491,7 @@ findings:
     decide: "What must linked ledgers share?"
     in_briefing: false
     compares:
-      linked ledgers: [ledgers.*, links.bridge, steps.*.ledger, consensus.members, governance.constitution.members]
+      linked ledgers: [ledgers.*, links.bridge, steps.*.ledger, consensus.validators, governance.constitution.members]
       does not share it: [links.bridge.shares]
     figure:
       kind: dots
@@ -742,7 +742,7 @@ findings:
     decide: "Which faults must the system withstand?"
     compares:
       the fault: [faults.fault, faults.fault.kind, faults.fault.what, faults.fault.what.isolate]
-      the protocol: [consensus.model]
+      the protocol: [consensus.protocol]
     figure:
       kind: table
       title: "Filings committed during the fault, with {fewest} to {most} offices"
@@ -1290,7 +1290,7 @@ findings:
     decide: "How many colluding offices must the ledger withstand?"
     in_briefing: false
     compares:
-      the BFT protocols: [consensus.model]
+      the BFT protocols: [consensus.protocol]
       as many Byzantine offices: ["faults.*", "faults.*.what.coalition"]
     figure:
       kind: table

@@ -44,7 +44,7 @@ def count_restart_peers(consensus: Consensus, office_count: int) -> int:
     """Count the peers that suffice for a restart: a majority with the office, or more for a plugin's small quorum."""
     peer_count = office_count // 2
     if isinstance(consensus.settings, PluginSettings):
-        return max(peer_count, MODELS[consensus.model].restart_quorum(office_count))
+        return max(peer_count, MODELS[consensus.protocol].restart_quorum(office_count))
     return peer_count
 
 
@@ -97,7 +97,7 @@ class ValidatorSet(Struct, frozen=True):
 
 
 def _build_validator_set(consensus: Consensus, powers: Mapping[OfficeId, int], leader: OfficeId | None) -> ValidatorSet:
-    model = consensus.model
+    model = consensus.protocol
     count = len(powers)
     total_power = sum(powers.values())
     quorum = compute_quorum(model, total_power)
@@ -131,7 +131,7 @@ class ValidatorTracker:
         self._applied_changes: set[str] = set()
         self._epochs: list[tuple[Height, ValidatorSet]] = []
         """Each set of validators, with the first block that it commits."""
-        self._begin_epoch(0, self._consensus.members)
+        self._begin_epoch(0, self._consensus.validators)
 
     @property
     def current(self) -> ValidatorSet:

@@ -477,7 +477,7 @@ def _check_key_folder(folder: Path, network: str, office: OfficeId, role: KeyRol
 
 def _check_live_change_supported(role: KeyRole, file: ConsortiumFile) -> None:
     """Raise UsageError if the consensus protocol cannot change this key while the network runs."""
-    model = MODELS[file.scenario.consensus.model]
+    model = MODELS[file.scenario.consensus.protocol]
     if role is not KeyRole.CONSENSUS or model.turns_keys:
         return
     raise UsageError(

@@ -198,7 +198,7 @@ def _build_run_suite(suite: JUnitSuite) -> Element:
         "invariants_not_tested": str(count_invariants(summary.checks).not_tested),
         "invariants_gave_up": " ".join(summary.untested_invariants),
         "ended": summary.ended,
-        "model": summary.model,
+        "protocol": summary.protocol,
         "overrides": " ".join(run_inputs.overrides),
         "simulated_seconds": f"{summary.ended_at_us / 1_000_000:.6f}",
         "trace_sha256": summary.trace_sha256,

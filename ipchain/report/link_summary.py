@@ -20,7 +20,7 @@ class LedgerRun(Struct, frozen=True, kw_only=True):
 
     name: str
     offices: tuple[str, ...]
-    model: str
+    protocol: str
     governance: str
     verdict: Annotated[str, Meta(description="over the checks that this ledger judges alone")]
     trace_sha256: str

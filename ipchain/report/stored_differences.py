@@ -1,6 +1,6 @@
 """Lists the settings and outcomes in which two stored runs differ. This needs no trace.
 
-Settings are read from each run's resolved scenario, and named by their path, such as `consensus.model`.
+Settings are read from each run's resolved scenario, and named by their path, such as `consensus.protocol`.
 """
 
 from collections.abc import Iterator, Sequence

@@ -30,7 +30,7 @@ def estimate_commit_timing(scenario: Scenario) -> CommitTiming:
     """Estimate the timing of one ledger, generously."""
     consensus, network = scenario.consensus, scenario.network
     settings = consensus.settings
-    model = MODELS[consensus.model]
+    model = MODELS[consensus.protocol]
 
     delay_us = max(compute_route_delays(scenario).values(), default=0)
     jitter_us = find_widest_jitter(scenario, delay_us)
@@ -44,11 +44,11 @@ def estimate_commit_timing(scenario: Scenario) -> CommitTiming:
     hop_us = delay_us + jitter_us + transmission_us + overhead_us
 
     # An entry travels to the leader and waits for the step in progress. The result of its own decision travels back.
-    hop_count = 2 + model.busy_delays + model.delays_for(len(consensus.members))
+    hop_count = 2 + model.busy_delays + model.delays_for(len(consensus.validators))
     latency_us = hop_count * hop_us + outlier_us
     first_election_us = 0
     if isinstance(settings, RaftSettings):
-        latency_us += 0 if settings.commit_notice else settings.heartbeat_us
+        latency_us += 0 if settings.commit_notice else settings.heartbeat_interval_us
         first_election_us = _FIRST_ELECTION_TIMEOUTS * settings.election_timeout_us[1]
 
     return CommitTiming(
@@ -65,6 +65,6 @@ def estimate_commit_time_with_failover(scenario: Scenario) -> Micros:
     """Estimate how long an entry of one ledger may wait if the leader must first be elected or replaced."""
     timing = estimate_commit_timing(scenario)
     consensus = scenario.consensus
-    leader_timeout_us = MODELS[consensus.model].message_table.leader_timeout_us(consensus.settings)
+    leader_timeout_us = MODELS[consensus.protocol].message_table.leader_timeout_us(consensus.settings)
     # Replacing a leader takes about as many messages as a commit.
     return max(timing.first_election_us, leader_timeout_us) + 2 * timing.commit_us

@@ -41,7 +41,7 @@ def count_awaited_delays(scenario: Scenario) -> int:
 
 def estimate_healthy_wait(scenario: Scenario) -> Micros:
     """Estimate the longest that a validator waits for progress without any fault, apart from the block interval."""
-    members = scenario.consensus.members
+    members = scenario.consensus.validators
     delays_us = compute_route_delays(scenario)
     round_trips_by_member = [
         sorted(delays_us[member, peer] + delays_us[peer, member] for peer in members if (member, peer) in delays_us)
@@ -51,7 +51,7 @@ def estimate_healthy_wait(scenario: Scenario) -> Micros:
     if not round_trips_by_member:
         return 0
 
-    peer_count = max(1, MODELS[scenario.consensus.model].quorum(len(members)) - 1)
+    peer_count = max(1, MODELS[scenario.consensus.protocol].quorum(len(members)) - 1)
     slowest_us = max(round_trips[-1] for round_trips in round_trips_by_member)
     quorum_us = median_high(round_trips[:peer_count][-1] for round_trips in round_trips_by_member)
     delay_count = count_awaited_delays(scenario)
@@ -62,7 +62,7 @@ def estimate_healthy_wait(scenario: Scenario) -> Micros:
         # The leader waits for a majority's replies, and a follower for the next heartbeat. One late message does no
         # harm, because heartbeats repeat.
         jitter_us = _estimate_jitter(scenario, quorum_us // 2, delay_count)
-        return max(quorum_us + overhead_us + jitter_us // 4, settings.heartbeat_us + jitter_us // 2)
+        return max(quorum_us + overhead_us + jitter_us // 4, settings.heartbeat_interval_us + jitter_us // 2)
 
     path_us = slowest_us + (quorum_us if isinstance(settings, PbftSettings) else 0)
     relay_us = estimate_transmission(scenario, estimate_message_size(scenario))

@@ -27,7 +27,7 @@ def iter_durations(settings: Any, suffix: str = "_us") -> Iterator[Micros]:
 def find_first_timeout(scenario: Scenario) -> Micros:
     """Find the longest that the offices of one ledger wait for a leader or a vote, before any backoff."""
     settings = scenario.consensus.settings
-    leader_timeout_us = MODELS[scenario.consensus.model].message_table.leader_timeout_us(settings)
+    leader_timeout_us = MODELS[scenario.consensus.protocol].message_table.leader_timeout_us(settings)
     return max(leader_timeout_us, *iter_durations(settings, "_timeout_us"), *iter_durations(settings, "_step_us"), 0)
 
 

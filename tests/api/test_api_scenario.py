@@ -145,7 +145,7 @@ def test_a_cell_is_a_scenario_of_its_own_and_stays_one(tmp_path):
     cell = cells["pbft+weighted"]
 
     assert list(cells) == ["raft+equal", "raft+weighted", "pbft+equal", "pbft+weighted"]
-    assert (cell.value.consensus.model, cell.value.governance.model, cell.compares) == ("pbft", "weighted", False)
+    assert (cell.value.consensus.protocol, cell.value.governance.model, cell.compares) == ("pbft", "weighted", False)
     assert cell.set("network.loss", "1 %").value.cell == cell.value.cell
     assert (
         cell.set("network.loss", "1 %").value.network.loss
@@ -158,7 +158,7 @@ def test_a_key_that_varies_is_not_set_in_silence(tmp_path):
     s = two(tmp_path)
     for scenario in (s, s.cells["raft+equal"]):
         with pytest.raises(ScenarioError, match="E209"):
-            scenario.set("consensus.model", "pbft")
+            scenario.set("consensus.protocol", "pbft")
 
 
 def test_markup_in_a_title_is_shown_and_never_obeyed(tmp_path):

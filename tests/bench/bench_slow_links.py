@@ -49,7 +49,7 @@ def write_scenario(setup, load, duration_s, *, is_limited):
     if is_limited:
         network.append(f"{setup.limit}: {setup.kbits} kbit/s")
     else:
-        consensus.append("relay_again: 1 h")
+        consensus.append("resend_timeout: 1 h")
     return f"""
 ipchain: 1
 title: Slow links

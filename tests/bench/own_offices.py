@@ -69,7 +69,7 @@ def settings_of(model, first, interval_us):
     """The protocol's settings."""
     if model == "raft":
         return RaftSettings(
-            heartbeat_us=HEARTBEAT_US,
+            heartbeat_interval_us=HEARTBEAT_US,
             election_timeout_us=ELECTION_US,
             block_interval_us=0 if interval_us == BROKER_INTERVAL_US else interval_us,
             first_leader=first,

@@ -95,7 +95,7 @@ def own_file(path, scenario, change):
     name, _, key = path_of_key.partition(".")
     overrides = ()
     if name == "central":
-        overrides = ("consensus.model=hub", f"consensus.first_leader={value}")
+        overrides = ("consensus.protocol=hub", f"consensus.first_leader={value}")
     elif name in entries and key:
         set_key(entries[name], key, value)
     elif value:

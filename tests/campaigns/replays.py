@@ -45,7 +45,7 @@ def plays() -> Iterator[Scenario]:
         for place, name in enumerate(names):
             model = tuple(MODELS)[(place + seed) % len(MODELS)]
             try:
-                scenario = load(name, overrides=(f"consensus.model={model}", f"seed={seed}"))
+                scenario = load(name, overrides=(f"consensus.protocol={model}", f"seed={seed}"))
             except ScenarioError:
                 continue  # a model with which this one makes no sense
             if scenario.compare is None and not any(fault.is_simulated_only for fault in scenario.faults):
@@ -83,7 +83,7 @@ def main() -> int:
         differences = [life for life in lives if life.difference is not None]
         different += bool(differences) or not lives
         print(
-            f"{'differs' if differences else 'same':<8} {scenario.name:<24} {scenario.consensus.model:<11} "
+            f"{'differs' if differences else 'same':<8} {scenario.name:<24} {scenario.consensus.protocol:<11} "
             f"seed {scenario.seed:<3} {transport:<7} {len(lives):>3} lives, "
             f"{sum(life.input_count for life in lives):>7,} inputs, "
             f"{sum(life.effect_count for life in lives):>8,} effects",

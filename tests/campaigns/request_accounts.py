@@ -129,7 +129,7 @@ def read_outputs(scenario, result, runs):
     terminal = print_command("run", file, "--runs", runs / "runs")
     folder = (runs / "runs" / "latest").resolve()
     swept = ipchain.load(scenario).sweep(
-        {"consensus.model": [scenario["consensus"]["model"]]}, seeds=[scenario["seed"]]
+        {"consensus.protocol": [scenario["consensus"]["model"]]}, seeds=[scenario["seed"]]
     )
     comparison = ipchain.compare(swept, jobs=1)
 

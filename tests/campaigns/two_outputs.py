@@ -49,7 +49,7 @@ KINDS = {
 
 VARIANTS = {
     "liars": ("liars", ""),
-    "split": ("liars", "--set consensus.model=raft"),
+    "split": ("liars", "--set consensus.protocol=raft"),
     "small-comparison": ("raft-and-pbft", "--seeds 1-2 --where governance=weighted"),
 }
 """Cases beside the shipped scenarios as they are: the scenario and the options."""

@@ -78,7 +78,7 @@ def central_of(result):
 
 
 def under_hub(name, change):
-    overrides = ("consensus.model=hub", f"consensus.first_leader={change.partition('=')[2]}")
+    overrides = ("consensus.protocol=hub", f"consensus.first_leader={change.partition('=')[2]}")
     return run(load(name, overrides=overrides), measured=False, keep_messages=False)
 
 

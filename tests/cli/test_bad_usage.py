@@ -33,7 +33,7 @@ MISTAKES = [
     ("run healthy --time-budget 5", 2, "has no unit"),
     ("run healthy --time-budget 5m", 2, "minute or a month"),
     ("run healthy --set consensus", 2, ""),
-    ("run healthy --set consensus.model=rafft", 2, "raft"),
+    ("run healthy --set consensus.protocol=rafft", 2, "raft"),
     ("run healthy --set nothing.here=1", 2, ""),
     ("run healthy --json=3", 2, "--json"),
     ("run nowhere.ipchain.yaml", 2, "nowhere"),

@@ -359,14 +359,14 @@ def test_a_repeat_is_identical_and_says_so(here):
 @pytest.mark.slow
 def test_an_override_is_kept_beside_recorded_and_reproduced(here):
     ipchain("run", "healthy.ipchain.yaml", cwd=here)
-    said = ipchain("run", "healthy.ipchain.yaml", "--set", "consensus.heartbeat=300 ms", cwd=here)
+    said = ipchain("run", "healthy.ipchain.yaml", "--set", "consensus.heartbeat_interval=300 ms", cwd=here)
     assert said.code == 0, said
     assert pattern("run-view.beside-run", what=DIFFERENCES["overrides"]).search(said.out)
     assert (
         "Reproduce: ipchain run healthy.ipchain.yaml --seed 5 --set 'consensus.heartbeat_interval=300 ms'" in said.out
     )
     summary = json.loads((here / "runs/healthy-5-2/summary.json").read_text())
-    assert summary["made_from"]["overrides"] == ["consensus.heartbeat=300 ms"]
+    assert summary["made_from"]["overrides"] == ["consensus.heartbeat_interval=300 ms"]
 
 
 @pytest.mark.broad
@@ -478,10 +478,10 @@ def test_real_signatures_give_the_same_verdicts(here):
 
 @pytest.mark.slow
 def test_a_variable_holds_several_values(here):
-    changes = "network.loss=1 %; consensus.heartbeat=300 ms"
+    changes = "network.loss=1 %; consensus.heartbeat_interval=300 ms"
     assert ipchain("run", "healthy.ipchain.yaml", cwd=here, IPCHAIN_SET=changes).code == 0
     summary = json.loads((here / "runs/healthy-5/summary.json").read_text())
-    assert summary["made_from"]["overrides"] == ["network.loss=1 %", "consensus.heartbeat=300 ms"]
+    assert summary["made_from"]["overrides"] == ["network.loss=1 %", "consensus.heartbeat_interval=300 ms"]
 
 
 @pytest.mark.broad

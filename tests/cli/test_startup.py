@@ -277,7 +277,7 @@ NEEDED_BY_FEW_RUNS = {
             "check cable-cut",
             "ipchain.office.office ipchain.rights.register ipchain.interop ipchain.consensus.raft.core",
         ),
-        ("run healthy --set consensus.model=pbft", "ipchain.consensus.raft.core ipchain.consensus.hotstuff.core"),
+        ("run healthy --set consensus.protocol=pbft", "ipchain.consensus.raft.core ipchain.consensus.hotstuff.core"),
         ("run healthy", "ipchain.report.comparison networkx ipchain.node multiprocessing asyncio"),
         (
             "run healthy --seed 2",

@@ -78,7 +78,7 @@ def test_every_recorded_life_is_lived_again_effect_by_effect(model, tmp_path, mo
 def test_a_life_in_which_the_key_was_stolen_and_replaced_is_lived_again(tmp_path):
     """Between the revocation and the new key the office had none, and that is no secret that a replay would need."""
     loop = partial(RunTimeLoop, skipping=True)
-    InProcessWorld(load("stolen-key", overrides=("consensus.model=raft",)), recordings=tmp_path, new_loop=loop).run()
+    InProcessWorld(load("stolen-key", overrides=("consensus.protocol=raft",)), recordings=tmp_path, new_loop=loop).run()
 
     tasks = sorted(tmp_path.glob(f"*{SUFFIX}"))
     assert [replay(life).difference for life in tasks] == [None] * 4

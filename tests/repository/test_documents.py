@@ -212,7 +212,7 @@ def test_every_command_in_the_documents_exists():
         ("make campaign SEEDS=1-5", ""),
         ("make sandwiches", "no target sandwiches"),
         ("ipchain run healthy --seed 3 -q", ""),
-        ("ipchain run healthy --set consensus.model=pbft", ""),
+        ("ipchain run healthy --set consensus.protocol=pbft", ""),
         ("ipchain fly", "no verb fly"),
         ("ipchain run healthy --sead 3", "no flag --sead"),
         ("ipchain run sickly", "no scenario sickly"),

@@ -18,7 +18,7 @@ CITATION = re.compile(r" \((.+)\)\.$")
 @pytest.mark.parametrize("model", ["pbft", "raft"])
 def test_the_demo_holds_with_one_leader_change_under_ten_seeds(model):
     for seed in range(1, 11):
-        result = run(load("tour", seed=seed, overrides=(f"consensus.model={model}",)))
+        result = run(load("tour", seed=seed, overrides=(f"consensus.protocol={model}",)))
         changes = next(measurement for measurement in result.measurements if measurement.name == "leader_changes")
 
         assert result.finding is Finding.HOLDS, seed

@@ -203,7 +203,7 @@ def test_a_candidate_is_inferred_in_every_cell_of_a_sweep():
 def test_a_candidate_joins_the_ledger_of_its_motion():
     ledgers = "offices: [EM, GB, JP, US, CN]\nledgers: {west: {offices: [EM, GB, JP, US]}, east: {offices: [CN]}}\n"
     west, east = read(ledgers + ADMISSION_STEPS + FILING_IN_KOREA).ledgers
-    assert (west.offices, west.consensus.members) == (("EM", "GB", "JP", "US", "KR"), ("EM", "GB", "JP", "US"))
+    assert (west.offices, west.consensus.validators) == (("EM", "GB", "JP", "US", "KR"), ("EM", "GB", "JP", "US"))
     assert east.offices == ("CN",)
 
 

@@ -12,7 +12,7 @@ pytestmark = pytest.mark.slow
 
 
 def scenario(model):
-    return load("members-change", overrides=(f"consensus.model={model}",))
+    return load("members-change", overrides=(f"consensus.protocol={model}",))
 
 
 def played(model):

@@ -169,10 +169,10 @@ def test_an_override_reaches_into_lists_by_id_and_number():
 
 def test_an_override_makes_the_groups_it_needs():
     scenario, problems = parse(
-        whole("consensus: raft"), "x", overrides=("consensus.heartbeat=50 ms", "network.loss=1 %")
+        whole("consensus: raft"), "x", overrides=("consensus.heartbeat_interval=50 ms", "network.loss=1 %")
     )
     assert problems == ()
-    assert scenario.consensus.settings.heartbeat_us == 50_000
+    assert scenario.consensus.settings.heartbeat_interval_us == 50_000
     assert scenario.network.loss.denominator == 100
 
 
@@ -185,9 +185,9 @@ def test_an_override_may_be_a_list_or_a_group():
 
 def test_another_model_drops_the_settings_of_the_written_one():
     piece = "offices: [EM, RU, AU, JP]\nconsensus: {model: raft, heartbeat: 100 ms, block_size: 7}"
-    scenario, problems = parse(whole(piece), "x", overrides=("consensus.model=pbft",))
+    scenario, problems = parse(whole(piece), "x", overrides=("consensus.protocol=pbft",))
     assert [problem.code for problem in problems] == ["W662"]
-    assert (scenario.consensus.model, scenario.consensus.settings.block_size) == ("pbft", 7)
+    assert (scenario.consensus.protocol, scenario.consensus.settings.block_size) == ("pbft", 7)
 
 
 @pytest.mark.sampled(4)
@@ -195,7 +195,7 @@ def test_another_model_drops_the_settings_of_the_written_one():
     ("override", "code", "column", "length"),
     [
         ("extends=healthy", "E209", 1, 7),
-        ("consensus.model=pbft", "E601", 17, 4),
+        ("consensus.protocol=pbft", "E601", 17, 4),
         ("consensus.modell=raft", "E201", 1, 16),
         ("seed=abc", "E301", 6, 3),
         ("duration=2", "E303", 10, 1),

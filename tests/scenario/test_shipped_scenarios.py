@@ -71,10 +71,10 @@ def test_every_shipped_scenario_with_four_offices_is_valid_under_pbft_too():
     assert len(names) > 20
 
     for name in names:
-        scenario, problems = examine(name, overrides=("consensus.model=pbft",), allow_large=True)
+        scenario, problems = examine(name, overrides=("consensus.protocol=pbft",), allow_large=True)
         # W662 names a setting of the scenario's own protocol that the change drops.
         assert [problem for problem in problems if problem.code != "W662"] == [], name
-        assert scenario.consensus.model == "pbft", name
+        assert scenario.consensus.protocol == "pbft", name
 
 
 @pytest.mark.slow

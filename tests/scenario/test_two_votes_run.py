@@ -13,7 +13,7 @@ pytestmark = pytest.mark.slow
 
 @pytest.fixture(scope="module", params=["raft", "pbft"])
 def played(request):
-    scenario = load("two-votes", overrides=(f"consensus.model={request.param}",))
+    scenario = load("two-votes", overrides=(f"consensus.protocol={request.param}",))
     return scenario, run(scenario)
 
 

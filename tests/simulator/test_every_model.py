@@ -30,7 +30,7 @@ def choose_other_model(name):
     models = list(MODELS)
     first = STORIES.index(name) % len(models)
     candidates = models[first:] + models[:first]
-    candidates.remove(load(name).consensus.model)
+    candidates.remove(load(name).consensus.protocol)
     return next(model for model in candidates if (name, model) not in LESS and allowed(name, model))
 
 

@@ -24,7 +24,7 @@ import ipchain
 
 told = {}
 for name, model in json.loads(sys.argv[1]):
-    result = ipchain.run(ipchain.load(name, overrides=(f"consensus.model={model}",)))
+    result = ipchain.run(ipchain.load(name, overrides=(f"consensus.protocol={model}",)))
     told[f"{name} {model}"] = [result.digest, len(result.trace), result.finding.value]
 print(json.dumps({"digests": told, "order": list({"EM", "RU", "AU", "JP", "US", "KR"})}))
 """

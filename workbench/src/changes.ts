@@ -35,7 +35,7 @@ import { say } from "./words";
 export const DEFAULT_FILINGS = "10000";
 const INITIAL_RECORDAL_TIME = "14 days";
 /** The keys whose value decides which other keys their group may have. */
-const MODEL_KEYS = ["model", "decision"];
+const MODEL_KEYS = ["protocol", "model", "decision"];
 /** In place of a group, these stand for its quota, not for its model. */
 const NAMED_RULES = ["majority", "two-thirds", "three-quarters", "unanimity"];
 const PERIOD_KEYS = ["open_for", "min_voting_period", "notice_period"];

@@ -48,6 +48,7 @@ const LEDGERS_AND_LINKS = ["ledgers", "links"];
 const SINGLE_ROW_GROUPS = ["dated_by", "costs", "witness", "motions", "voters"];
 /** The editor's first sentence names the model of each of these. */
 export const MODEL_KEYS = ["consensus", "governance"];
+export const modelKey = (section: string) => (section === "consensus" ? "protocol" : "model");
 /** A story with no more steps than this shows them all. */
 const MAX_STEPS_UNCOLLAPSED = 6;
 
@@ -87,7 +88,7 @@ export function listSettingLines({ data, latest: now }: Story): Line[] {
     const hasParts = isMapping(value) || (Array.isArray(value) && shape.is === "list");
     if (!hasParts || SINGLE_ROW_GROUPS.includes(key)) return hasModel ? [] : [[key]];
     const inner = isMapping(value) ? Object.keys(value) : [...asList(value).keys()];
-    return inner.filter((name) => !(hasModel && name === "model")).map((name) => [key, name]);
+    return inner.filter((name) => !(hasModel && name === modelKey(key))).map((name) => [key, name]);
   });
   const officePaths = Object.keys(asMapping(data?.offices))
     .flatMap((code) => site.officeKeys.map(({ key }) => ["offices", code, key]))
@@ -110,7 +111,7 @@ export function listSettingLines({ data, latest: now }: Story): Line[] {
 
 /** Where the first sentence finds the model of consensus or of governance. */
 export const modelPath = (data: Mapping | null, key: string): Path =>
-  isMapping(get(data, [key])) ? [key, "model"] : [key];
+  isMapping(get(data, [key])) ? [key, modelKey(key)] : [key];
 
 const isModelPath = (data: Mapping | null, path: Path) => MODEL_KEYS.some((key) => isSame(modelPath(data, key), path));
 

@@ -15,7 +15,7 @@ import {
 } from "./changes";
 import { LawOnFile } from "./country";
 import { openDialog, closeDialogThen, ChoiceButton, useSearch } from "./dialog";
-import { hasSlots, type Line, modelPath, MODEL_KEYS, settingKeys } from "./lines";
+import { hasSlots, type Line, modelKey, modelPath, MODEL_KEYS, settingKeys } from "./lines";
 import { chooseInitialValue, officeName, listOffices, withoutInvented } from "./options";
 import { getCountryName, findOffices } from "./offices";
 import { RowProblems } from "./problems";
@@ -34,7 +34,7 @@ import { keyLabel, langOf, formatList, localise, lookUp, optionLabel, say } from
 const MAX_NAMED_OFFICES = 3;
 /** "+ Setting" offers no timers, costs or network details. A file that has one still shows it, and YAML adds one. */
 const YAML_ONLY_SETTINGS = ["network", "costs"];
-const OFFERED_CONSENSUS_KEYS = ["members", "first_leader", "voting_power"];
+const OFFERED_CONSENSUS_KEYS = ["validators", "first_leader", "voting_power"];
 
 const isOffered = ([group, key]: Path) =>
   group === "consensus" ? OFFERED_CONSENSUS_KEYS.includes(String(key)) : !YAML_ONLY_SETTINGS.includes(String(group));
@@ -50,7 +50,7 @@ export function Consortium({ story }: { story: Story }) {
     const key = keyAt(data, path);
     if (name === "offices" || !key) return <Offices story={story} />;
     // A model that is switched off, or compared, is not the one that is written.
-    if (listComparedPaths(data).some((axis) => axis === name || axis === `${name}.model`)) return say("compared");
+    if (listComparedPaths(data).some((axis) => axis === name || axis === `${name}.${modelKey(name)}`)) return say("compared");
     if (switchedOff(data).some((off) => off === name || off === path.join("."))) return optionLabel(key.default);
     return <Slot story={story} path={path} of={key} label={keyLabel(name)} empty={optionLabel(key.default)} />;
   };

@@ -131,9 +131,9 @@ void test("a step is inserted at every place, and all comments stay", () => {
 
 void test("switches that are turned off and on again give every shipped text back", () => {
   for (const text of shipped) {
-    const off = withSwitchToggled(withSwitchToggled(text, "a"), "consensus.model");
-    assert.deepEqual(switchedOff(parseValues(off)), [...switchedOff(parseValues(text)), "a", "consensus.model"]);
-    assert.equal(withSwitchToggled(withSwitchToggled(off, "a"), "consensus.model"), text);
+    const off = withSwitchToggled(withSwitchToggled(text, "a"), "consensus.protocol");
+    assert.deepEqual(switchedOff(parseValues(off)), [...switchedOff(parseValues(text)), "a", "consensus.protocol"]);
+    assert.equal(withSwitchToggled(withSwitchToggled(off, "a"), "consensus.protocol"), text);
   }
 });
 

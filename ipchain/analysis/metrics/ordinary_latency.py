@@ -38,7 +38,7 @@ def estimate_ordinary_latency(scenario: Scenario) -> Micros:
         return _estimate_round_trip(scenario)
 
     consensus = scenario.consensus
-    model = MODELS[consensus.model]
+    model = MODELS[consensus.protocol]
     interval_us = consensus.settings.block_interval_us
 
     transit_us = _count_message_delays(scenario) * _estimate_message_delay(scenario)
@@ -59,7 +59,7 @@ def estimate_added_latency(scenario: Scenario, fault: Slow) -> Micros:
 def _count_message_delays(scenario: Scenario) -> int:
     """Count the way to the leader, the decision in progress, the request's own decision, and the way back."""
     consensus = scenario.consensus
-    return 2 * max(1, MODELS[consensus.model].delays_for(len(consensus.members))) + 2
+    return 2 * max(1, MODELS[consensus.protocol].delays_for(len(consensus.validators))) + 2
 
 
 def estimate_short_wait(scenario: Scenario) -> Micros:

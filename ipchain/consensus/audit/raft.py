@@ -508,7 +508,7 @@ class RaftAuditor(Auditor):
             raise BrokenRule("raft.leader-begins-with-an-entry")
 
         timers = self.running_timers
-        has_heartbeat_timer = HEARTBEAT in timers and timers[HEARTBEAT] <= settings.heartbeat_us
+        has_heartbeat_timer = HEARTBEAT in timers and timers[HEARTBEAT] <= settings.heartbeat_interval_us
         lacks_quorum_timer = settings.check_quorum and QUORUM not in timers
         if self._peers and (lacks_quorum_timer or not has_heartbeat_timer):
             raise BrokenRule("raft.leader-timers-run")
@@ -522,7 +522,9 @@ class RaftAuditor(Auditor):
         could_propose = self.height == len(self._log) and self.has_pending_entries and HANDOVER not in timers
         if could_propose and self.wall_time - self._log[-1].batch.proposed_at >= settings.block_interval_us:
             state.idle_us += self.expired_timer_us
-            require(state.idle_us <= settings.block_interval_us + 2 * settings.heartbeat_us, "raft.leader-proposes")
+            require(
+                state.idle_us <= settings.block_interval_us + 2 * settings.heartbeat_interval_us, "raft.leader-proposes"
+            )
         else:
             state.idle_us = 0
 

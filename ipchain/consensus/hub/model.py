@@ -47,7 +47,7 @@ HUB: Final = Model(
     seat=core_for,
     certificate=Certificate(Seal, seal_holds, sealed_by),
     # Every decision is broadcast, so one peer's answer is enough.
-    heartbeat_us=lambda settings: settings.reminder_us,
+    heartbeat_interval_us=lambda settings: settings.reminder_us,
     restart_quorum=lambda members: min(1, members - 1),
     learner=learner_core,
     learner_messages=(Fetch, OrderedBatch),

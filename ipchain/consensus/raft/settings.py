@@ -27,7 +27,7 @@ class RaftSettings:
     - `commit_notice`: the leader announces a commit at once, instead of with the next append or heartbeat.
     """
 
-    heartbeat_us: Micros = 250 * MILLISECOND
+    heartbeat_interval_us: Micros = 250 * MILLISECOND
     election_timeout_us: tuple[Micros, Micros] = (1 * SECOND, 2 * SECOND)
     pre_vote: bool = True
     check_quorum: bool = True
@@ -47,9 +47,9 @@ class RaftSettings:
     def __post_init__(self) -> None:
         lowest, highest = self.election_timeout_us
         invariant(
-            0 < self.heartbeat_us < lowest <= highest,
+            0 < self.heartbeat_interval_us < lowest <= highest,
             "raft.heartbeat-below-election-timeout",
-            heartbeat_us=self.heartbeat_us,
+            heartbeat_interval_us=self.heartbeat_interval_us,
             election_timeout_us=self.election_timeout_us,
         )
         invariant(self.block_interval_us >= 0, "raft.block-interval", block_interval_us=self.block_interval_us)

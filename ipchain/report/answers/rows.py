@@ -47,7 +47,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 _row_clause: Final = Section("rows")
 _REASON_CODE: Final = re.compile(r"(?:(?<=: )|(?<=\uff1a))[a-z]+(?:-[a-z]+)*")
 """A code such as `not-owner` after a colon: an English colon and space, or a Chinese full-width colon."""
-_ALWAYS_RELEVANT_SETTINGS: Final = ("law", "dated_by", "model")
+_ALWAYS_RELEVANT_SETTINGS: Final = ("law", "dated_by", "protocol", "model")
 """The settings that bear on any question."""
 _SUCCESS_OUTCOMES: Final = frozenset({"committed", "jumped", "issued", "accepted", "upgraded", "restarted"})
 

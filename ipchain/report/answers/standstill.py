@@ -358,7 +358,9 @@ class _LinkDirection:
         if handover is not None:
             height = min(height or handover.height, handover.height)
 
-        threshold = self._find_voted_threshold(at_us) or self._link.needed(sender.consensus.model, max(1, len(signers)))
+        threshold = self._find_voted_threshold(at_us) or self._link.needed(
+            sender.consensus.protocol, max(1, len(signers))
+        )
         expelled, without_key = self._find_removed_signers(at_us)
         able_signers = self._find_working_offices(self._sender, at_us, height) & set(signers)
         if not is_handover_pending:

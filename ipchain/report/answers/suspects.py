@@ -143,7 +143,7 @@ def _list_setting_changes(question: Question, scenario: Scenario) -> Iterator[st
         is_dated_by_receipt = scenario.offices[0].legal.dated_by.model == "receipt"
         yield "dated_by=order" if is_dated_by_receipt else "dated_by=receipt"
     if any(map(has_byzantine_faults, split_by_ledger(scenario))):
-        yield "consensus.model=pbft"
+        yield "consensus.protocol=pbft"
 
     if question.proposal and scenario.governance.constitution.default.present:
         yield "governance.present=0"

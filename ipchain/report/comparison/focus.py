@@ -162,7 +162,7 @@ class FocusNamer:
             return self._words.say("comparison.office-count", count=int(text))
         if self._shares_axis(axis):
             protocol = find_template(self._words.language, "advice", f"name-{text}")
-            if protocol and path == "consensus.model":
+            if protocol and path == "consensus.protocol":
                 return protocol
             return f"{label_setting(path, self._summary.written_settings, self._focus.settings)} = {text}"
         if names_axis:
@@ -171,5 +171,5 @@ class FocusNamer:
 
 
 def _get_axis(path: str) -> str:
-    """Return the axis to which a setting belongs: `consensus` for `consensus.model`."""
+    """Return the axis to which a setting belongs: `consensus` for `consensus.protocol`."""
     return path.partition(".")[0]

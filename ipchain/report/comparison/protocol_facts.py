@@ -43,7 +43,7 @@ def _find_leader_timeout(cell: Scenario) -> tuple[Micros, Micros]:
     settings = cell.consensus.settings
     if isinstance(settings, RaftSettings):
         return settings.election_timeout_us
-    timeout_us = MODELS[cell.consensus.model].message_table.leader_timeout_us(settings)
+    timeout_us = MODELS[cell.consensus.protocol].message_table.leader_timeout_us(settings)
     return timeout_us, timeout_us
 
 

@@ -43,7 +43,9 @@ class VariantNamer:
         self._variants_by_cell = {cell.name: cell.variant_by_axis for cell in summary.cells}
         self._labels_by_axis = {axis.key: axis.labels for axis in summary.axes}
         self._written_settings = summary.written_settings
-        self._protocols = {cell.model for cell in summary.cells if cell.variant_by_axis.get("consensus") == cell.model}
+        self._protocols = {
+            cell.protocol for cell in summary.cells if cell.variant_by_axis.get("consensus") == cell.protocol
+        }
 
     def name_axis(self, axis: str) -> str:
         """Spell the key of an axis as the file does."""

@@ -81,7 +81,7 @@ def gather_first_sheet(run: RunFacts, answer: Answer | None) -> FirstSheet:
     visible_rows = relevant_rows[:MAX_FIRST_SHEET_ROWS]
     visible_keys = {(row.kind, row.switch) for row in visible_rows}
     collapsed_rows = [row for row in all_rows if (row.kind, row.switch) not in visible_keys][:MAX_FIRST_SHEET_ROWS]
-    has_model_row = any(row.switch == "consensus.model" for row in visible_rows)
+    has_model_row = any(row.switch == "consensus.protocol" for row in visible_rows)
 
     return FirstSheet(
         description=wrap_author_text(scenario.description) if scenario.description else None,

@@ -65,7 +65,7 @@ class RunHeader(Struct, frozen=True, kw_only=True):
     calendar: Annotated[date, Meta(description="legal date at which the run begins, ISO 8601")]
     offices: tuple[OfficeInfo, ...]
     parties: tuple[PartyInfo, ...]
-    model: Annotated[str, Meta(description="the consensus protocol; see 'ipchain list protocols'")]
+    protocol: Annotated[str, Meta(description="the consensus protocol; see 'ipchain list protocols'")]
     fault_tolerance: LocalizedText = field(name="promise")
     cautions: tuple[LocalizedText, ...]
     ended: Literal["completed", "interrupted", "budget", "halted", "late"]
@@ -111,7 +111,7 @@ def gather_run_header(run: RunFacts, summary: Summary) -> RunHeader:
         calendar=scenario.calendar,
         offices=names.offices,
         parties=names.parties,
-        model=summary.model,
+        protocol=summary.protocol,
         fault_tolerance=describe_fault_tolerance(scenario).localize(),
         cautions=tuple(map(localize_sentence, list_cautions(run))),
         ended=summary.ended,

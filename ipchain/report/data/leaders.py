@@ -60,7 +60,7 @@ class LeadershipData(Struct, frozen=True, kw_only=True):
 
 def list_leader_periods(run: RunFacts, tenures: Iterable[LeaderTenure]) -> list[LeaderPeriod]:
     """Convert tenures to periods. One that has not ended lasts to the end of the run."""
-    model = MODELS[run.scenario.consensus.model]
+    model = MODELS[run.scenario.consensus.protocol]
     periods = []
     for tenure in tenures:
         if tenure.cause == "resumption" and tenure.until == tenure.since:
@@ -72,7 +72,7 @@ def list_leader_periods(run: RunFacts, tenures: Iterable[LeaderTenure]) -> list[
 
 def gather_leaders(run: RunFacts) -> LeadershipData:
     """Collect the leaders of a run from its trace."""
-    model = MODELS[run.scenario.consensus.model]
+    model = MODELS[run.scenario.consensus.protocol]
     highest_rounds: list[Point] = []
     for now, event in run.trace.only(LeaderChosen, RoundEntered):
         if not isinstance(event, LeaderChosen | RoundEntered):

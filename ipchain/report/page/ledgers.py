@@ -70,7 +70,7 @@ def _build_overview(data: LedgersData, answer: Answer, say: SectionLocalizer) ->
     if data.picture and data.names and data.story:
         picture_html = picture.render_picture(PictureSource(data.picture, data.names, data.story, answer), say.language)
 
-    protocols = dict.fromkeys(say.word("consensus-name", ledger.model) for ledger in summary.ledgers)
+    protocols = dict.fromkeys(say.word("consensus-name", ledger.protocol) for ledger in summary.ledgers)
     ledgers = say("overview.ledgers", count=len(summary.ledgers), protocols=say.join_list(protocols))
     return RunOverview(
         title=summary.title,
@@ -242,7 +242,7 @@ def _build_ledger_blocks(data: LedgersData, ledger_page: str | None, say: Sectio
 
     ledgers = data.summary.ledgers
     verdicts = {lane.name: ledger.verdict for lane, ledger in zip(data.lanes, ledgers, strict=True)}
-    yield SectionFinding(say.sentences(*(say("uses", ledger=ledger.name, model=ledger.model) for ledger in ledgers)))
+    yield SectionFinding(say.sentences(*(say("uses", ledger=ledger.name, model=ledger.protocol) for ledger in ledgers)))
     yield say.build_table(
         "ledgers",
         say("each"),

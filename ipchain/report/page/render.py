@@ -66,7 +66,7 @@ def _build_overview(run: RunData, say: SectionLocalizer) -> RunOverview:
     return RunOverview(
         title=head.title,
         scenario=head.scenario,
-        setup=say("overview.setup", protocol=say.word("consensus-name", head.model), count=len(head.offices)),
+        setup=say("overview.setup", protocol=say.word("consensus-name", head.protocol), count=len(head.offices)),
         seed=head.seed,
         authors_language=head.language,
         note=run.note,

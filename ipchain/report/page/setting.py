@@ -14,7 +14,7 @@ def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
     """Yield the section's blocks. Every run has this section."""
     head = run.head
     time = say.length(head.clock.measure(0, head.ended_at_us))
-    yield SectionFinding(say("finding", count=len(head.offices), model=head.model, time=time, seed=str(head.seed)))
+    yield SectionFinding(say("finding", count=len(head.offices), model=head.protocol, time=time, seed=str(head.seed)))
     yield Paragraph(head.description and wrap_author_text(head.description))
     yield DescriptionList(tuple(_list_facts(run, say)), "facts")
     yield Paragraph(say.sentences(_describe_halting(run, say), *map(say.localize, head.cautions)))
@@ -48,7 +48,7 @@ def _list_facts(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str, str]
     yield say("page.fact-scenario"), head.scenario
     yield say("page.fact-seed"), str(head.seed)
     yield say("page.fact-offices"), say.offices(office.code for office in head.offices)
-    yield say("page.fact-model"), say.word("consensus-name", head.model)
+    yield say("page.fact-model"), say.word("consensus-name", head.protocol)
 
     governance_model = run.governance.model
     governance_name = (

@@ -63,7 +63,7 @@ def _describe_nodes(summary: Summary) -> Sentence:
 def _describe_consensus(summary: Summary, *, is_brief: bool) -> Iterator[str]:
     """Describe the protocol and the quorum of each ledger. Ledgers with the same settings share a field."""
     if summary.setup is None:
-        yield summary.model
+        yield summary.protocol
         return
     if not summary.ledgers:
         yield _describe_quorum(summary.setup.ledgers[0], is_brief=is_brief)

@@ -164,7 +164,7 @@ class LedgerState:
     def take_new_epoch(self, entry: RoundEntered) -> NewEpoch | None:
         """Return the PBFT epoch that begins with this view, unless another office has reported it."""
         # Only under PBFT do new members or keys wait for a checkpoint, which may be hundreds of blocks away.
-        if entry.why != NEW_EPOCH or self.scenario.consensus.model != "pbft" or entry.office in self._byzantine:
+        if entry.why != NEW_EPOCH or self.scenario.consensus.protocol != "pbft" or entry.office in self._byzantine:
             return None
         return self._epoch_changes.take_epoch(self._branches[entry.office], self.heads[entry.office].height)
 

@@ -67,7 +67,7 @@ def _find_signer_shortages(
     `drops_notaries` is true if an expelled office ceases to be a notary. Otherwise that is warned about too.
     """
     receiver = link.get_peer(sender.name)
-    members = set(sender.consensus.members)
+    members = set(sender.consensus.validators)
     non_validators = sender.governance.constitution.non_validators
     notaries = link.list_signers(sender)
     expelled: set[OfficeId] = set()
@@ -93,7 +93,7 @@ def _find_signer_shortages(
                 requested_signatures = change.signatures or requested_signatures
 
         signers = set(notaries) - expelled if link.notaries else members.difference(non_validators)
-        threshold = requested_signatures or link.needed(sender.consensus.model, max(1, len(signers)))
+        threshold = requested_signatures or link.needed(sender.consensus.protocol, max(1, len(signers)))
         if had_enough_signers and len(signers) < threshold:
             message = (
                 f"after '{step.id}', '{link.id}' needs {format_count(threshold, 'signature')} of '{sender.name}', "

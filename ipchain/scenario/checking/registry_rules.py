@@ -41,11 +41,11 @@ def _find_single_office_control(
     """Yield each way in which one office could control the registry, with its remedy."""
     consensus = registry.consensus
     constitution = registry.governance.constitution
-    if consensus.model == "hub" or registry.quorum < 2:
+    if consensus.protocol == "hub" or registry.quorum < 2:
         yield "it orders the entries alone", "give the registry four offices and 'consensus: pbft'"
 
     for link in links:
-        signatures_needed = link.needed(consensus.model, len(link.list_signers(registry)))
+        signatures_needed = link.needed(consensus.protocol, len(link.list_signers(registry)))
         if registry.name in link.between and (link.signatures or link.notaries) and signatures_needed == 1:
             remedy = "remove 'signatures'" if link.signatures else "name three of its offices under 'notaries'"
             yield f"its signature is enough on '{link.id}'", remedy

@@ -17,7 +17,7 @@ from ipchain.scenario.reading.dropped_values import (
 )
 from ipchain.scenario.reading.long_forms import get_group_shape, to_long_form
 from ipchain.scenario.reading.merging import get_at_path
-from ipchain.scenario.reading.model_settings import MODEL_KEY, find_foreign_settings, has_models
+from ipchain.scenario.reading.model_settings import find_foreign_settings, get_model_key, has_models
 from ipchain.scenario.reading.parsed import ProblemReport
 from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.sections.top_level import TOP_LEVEL_KEYS
@@ -115,7 +115,8 @@ def _find_layer(source: Source, tree: MapNode) -> int:
 def _report_unused_setting(setting: DroppedValue, report: ProblemReport, *, is_foreign: bool) -> None:
     key, name = setting.path
     if is_foreign:
-        message = f"'{format_path(setting.path)}' is dropped: no variant's {to_name(key, MODEL_KEY)} has such a setting"
+        model_key = get_model_key(get_group_shape(find_child_shape(TOP_LEVEL_KEYS, key)))
+        message = f"'{format_path(setting.path)}' is dropped: no variant's {model_key} has such a setting"
         report.add(FOREIGN_SETTING_CODE, setting.position, message)
     else:
         message = (
@@ -134,7 +135,8 @@ def _find_foreign_paths(tree: MapNode, section: Entry, variant: Node) -> Collect
     if not isinstance(section.value, MapNode) or not isinstance(variant, MapNode):
         return ()
 
-    inherited = [entry for entry in section.value.entries if entry.key.text not in {MODEL_KEY, *variant.keys()}]
+    replaced_keys = {get_model_key(group_shape), *variant.keys()}
+    inherited = [entry for entry in section.value.entries if entry.key.text not in replaced_keys]
     merged = MapNode(variant.spot, (*variant.entries, *inherited))
     settings = find_foreign_settings(merged, group_shape, tree.get("governance"))
     return {(section.key.text, *setting) for setting in settings}

@@ -20,7 +20,9 @@ def check_signature_size(top: ParsedMapping, scenario: Scenario, report: Problem
 
     for link in scenario.links:
         senders = (ledger for ledger in scenario.ledgers if ledger.name in link.between)
-        signature_count = max(link.needed(sender.consensus.model, len(link.list_signers(sender))) for sender in senders)
+        signature_count = max(
+            link.needed(sender.consensus.protocol, len(link.list_signers(sender))) for sender in senders
+        )
         if signature_count * signature_bytes > MAX_REQUEST_BYTES:
             message = f"a proof on '{link.id}' has {signature_count} signatures, and so many do not fit into an entry"
             report.add("E302", position, message, f"write at most '{MAX_REQUEST_BYTES // signature_count} B'")

@@ -73,10 +73,11 @@ def _add_candidate(tree: MapNode, ledger: str, candidate: ScalarNode, members: S
     member_list = ListNode(position, tuple(ScalarNode(position, code) for code in members))
     consensus = section.get("consensus") or tree.get("consensus") or MapNode(position, ())
     if isinstance(consensus, ScalarNode):
-        consensus = _set_key(MapNode(consensus.spot, ()), "model", consensus)
+        consensus = _set_key(MapNode(consensus.spot, ()), "protocol", consensus)
     if not isinstance(consensus, MapNode) or _has_fixed_validators(consensus):
         return tree
-    section = _set_key(section, "consensus", _set_key(consensus, "members", consensus.get("members") or member_list))
+    validators = consensus.get("validators") or member_list
+    section = _set_key(section, "consensus", _set_key(consensus, "validators", validators))
 
     governance = section.get("governance") or tree.get("governance")
     if isinstance(governance, MapNode) and _says_all(governance.get("members")):
@@ -89,7 +90,7 @@ def _add_candidate(tree: MapNode, ledger: str, candidate: ScalarNode, members: S
 
 
 def _has_fixed_validators(consensus: MapNode) -> bool:
-    model = MODELS.get(get_text(consensus, "model") or "raft")
+    model = MODELS.get(get_text(consensus, "protocol") or "raft")
     return model is not None and model.next_epoch is None
 
 

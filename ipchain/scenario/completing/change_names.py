@@ -171,7 +171,7 @@ def _describe_setting_change(change: CounterfactualChange) -> Sentence:
     if change.key == "governance.quota":
         return _say("quota", quota="100 %" if change.value == "1" else change.value)
 
-    setting = change.key.removesuffix(".model").replace(".", "-")
+    setting = change.key.removesuffix(".model").removesuffix(".protocol").replace(".", "-")
     specific_key = f"set-{setting}-{change.value}"
     if specific_key in _say:
         return _say(specific_key)

@@ -58,7 +58,7 @@ class FlowControl:
         self.schedule: Final = schedule
         self.peer_count: Final = len(scenario.offices) - 1
         self.senders: Final[dict[OfficeId, PacedSender]] = {}
-        message_kinds = MODELS[scenario.consensus.model].message_table.kinds
+        message_kinds = MODELS[scenario.consensus.protocol].message_table.kinds
         self.has_heartbeats: Final = Heartbeat in message_kinds
         self._catch_up_types = {message_type for message_type, kind in message_kinds.items() if kind.role == "repair"}
 

@@ -75,7 +75,7 @@ class StoreReplacement(Struct):
         if height is None:
             return False
         injector.replace_store(now, self.office)
-        begins_epoch = MODELS[self.world.scenario.consensus.model].renewal_begins_epoch
+        begins_epoch = MODELS[self.world.scenario.consensus.protocol].renewal_begins_epoch
         injector.renew_key(now, KeyRenewal(height, to_signed_change(self._build_rotation(current_key)), begins_epoch))
         return True
 
@@ -83,15 +83,15 @@ class StoreReplacement(Struct):
         """Find another office that can enter the key change. Return None if the ledger cannot make that change now."""
         scenario = self.world.scenario
         consensus = scenario.consensus
-        model = MODELS[consensus.model]
+        model = MODELS[consensus.protocol]
         active_members = []
         for office in scenario.offices:
-            status = self.world.status(office.code) if office.code in consensus.members else None
+            status = self.world.status(office.code) if office.code in consensus.validators else None
             if status is not None and status.role not in {"quarantined", "halted", "observer"}:
                 active_members.append(office)
 
         settings = consensus.settings
-        member_count = len(consensus.members)
+        member_count = len(consensus.validators)
         if isinstance(settings, AuthoritySettings) and len(active_members) < in_a_row(member_count, settings.spacing):
             return None  # a quorum makes no block if too few are left to take turns
 

@@ -1,6 +1,6 @@
 """Write out a value that is valid as it stands, but short for a group, so that it can be merged with one.
 
-    consensus: pbft      ->  consensus: {model: pbft}
+    consensus: pbft      ->  consensus: {protocol: pbft}
     crash: [EM, GB]      ->  crash: {office: [EM, GB]}
     governance: majority ->  governance: {model: one-office-one-vote, quota: majority}
     offices: [EM, GB]    ->  offices: {EM: {}, GB: {}}

@@ -1,7 +1,6 @@
 """Find the settings that a section cannot keep when its protocol or model changes, such as Raft's heartbeat in PBFT."""
 
 from collections.abc import Iterator
-from typing import Final
 
 from ipchain.foundation.vocabulary import to_id
 from ipchain.scenario.reading.binding import KeyGroup, OneOf, Shape
@@ -11,11 +10,14 @@ from ipchain.scenario.sections.consensus import CONSENSUS
 from ipchain.scenario.sections.governance import GOVERNANCE
 from ipchain.scenario.yaml.tree import MapNode, Node, ScalarNode, get_text
 
-MODEL_KEY: Final = "model"
+
+def get_model_key(shape: Shape | None) -> str:
+    """Return the key of this group whose value decides which other keys the group may have."""
+    return "protocol" if shape is CONSENSUS else "model"
 
 
 def has_models(shape: Shape | None) -> bool:
-    """Return whether some keys of this group exist only under some values of its key `model`."""
+    """Return whether some keys of this group exist only under some values of its model key."""
     return isinstance(shape, KeyGroup) and any(key.models for key in shape.fields)
 
 
@@ -31,18 +33,18 @@ def find_foreign_settings(section: MapNode, shape: KeyGroup, governance: Node | 
             yield (key.name,)
 
     has_other_members = isinstance(governance, MapNode) and governance.get("members") is not None
-    if shape is CONSENSUS and model == "hub" and section.get("members") and not has_other_members:
-        yield ("members",)
+    if shape is CONSENSUS and model == "hub" and section.get("validators") and not has_other_members:
+        yield ("validators",)
     if shape is GOVERNANCE and _ignores_quota(section, model):
         yield from _find_quotas(section)
 
 
 def _find_model(section: MapNode, shape: KeyGroup) -> str:
     """Find the id of the section's model, or of the default one. Empty if it is not built in."""
-    key = shape.find_key(MODEL_KEY)
+    key = shape.find_key(get_model_key(shape))
     assert key is not None, shape.name
     assert isinstance(key.shape, OneOf), key
-    model = section.get(MODEL_KEY)
+    model = section.get(get_model_key(shape))
     if model is None:
         return key.default
     if not isinstance(model, ScalarNode):

@@ -147,7 +147,9 @@ class CrossLedgerSteps:
         acts = (scenario_step.act for scenario_step in self._scenario.steps)
         motions = (act.content for act in acts if isinstance(act, Propose))
         accused_offices = {motion.office for motion in motions if isinstance(motion, SuspendOffice | ExpelOffice)}
-        members = next(ledger.consensus.members for ledger in self._scenario.ledgers if ledger.name == proposal.ledger)
+        members = next(
+            ledger.consensus.validators for ledger in self._scenario.ledgers if ledger.name == proposal.ledger
+        )
         sender = min((proposal.act.at_office, *members), key=lambda member: member in accused_offices)
 
         self._record(now, Requested(step.id, True, office, step.verb, proposal.id, now))

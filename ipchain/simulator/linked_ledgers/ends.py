@@ -110,7 +110,7 @@ def build_ledger_links(
             local_ledger=ledger,
             peer_ledger=peer.ledger,
             peer_signers=_list_notaries(link, peer) or tuple(sorted(peer.governance.constitution.validators)),
-            signature_threshold=partial(link.needed, peer.consensus.model),
+            signature_threshold=partial(link.needed, peer.consensus.protocol),
             verifier=verifiers[peer.ledger],
             network=format_simulated_network(peer),
             expires_us=link.expires_us,

@@ -135,7 +135,7 @@ class Recovery:
         self._network = network
         self._trace = trace
         self._restart = start_office
-        self._model = MODELS[scenario.consensus.model]
+        self._model = MODELS[scenario.consensus.protocol]
         self._queries = PeerQueries(hosts, scheduler, network, RandomStream(scenario.seed, "polls"))
         self._recoveries: dict[OfficeId, _RecoveryInProgress] = {}
         self._diagnoses: dict[OfficeId, Diagnosis] = {}

@@ -90,7 +90,7 @@ class Refoundings:
         self._receivers = receivers
         self._scheduler = scheduler
         self._recovery = recovery
-        self._model = MODELS[world.scenario.consensus.model]
+        self._model = MODELS[world.scenario.consensus.protocol]
         self._unreachable_receivers = {office: _UnreachableReceiver(office, trace) for office in hosts}
         self._ledgers: dict[str, _RefoundedLedger] = {}
         self.reported_heights: dict[OfficeId, Height] = dict.fromkeys(hosts, 0)

@@ -198,7 +198,7 @@ def build_chosen_scenario(needs: Needs, candidate: CandidateDesign, remedies: Re
     }
     if joining and MODELS[candidate.model].next_epoch is not None:
         keys["governance"]["members"] = list(needs.members)
-        keys["consensus"].setdefault("members", sorted(needs.members))
+        keys["consensus"].setdefault("validators", sorted(needs.members))
         keys["steps"] += _build_admissions(needs, constitution)
 
     until_us = minutes * MINUTE - 15 * SECOND

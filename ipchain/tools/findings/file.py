@@ -40,7 +40,7 @@ Choices = dict[str, Literal["all"] | tuple[str, ...]]
 """The options for each of `leader`, `protocol`, or a path as `--set` takes it. Only the first two can be `all`."""
 LEADER: Final = "leader"
 PROTOCOL: Final = "protocol"
-_KEYS_BY_CHOICE: Final = {LEADER: {LEADER, "first_leader"}, PROTOCOL: {PROTOCOL, "model"}, "timing": {"at"}}
+_KEYS_BY_CHOICE: Final = {LEADER: {LEADER, "first_leader"}, PROTOCOL: {PROTOCOL}, "timing": {"at"}}
 
 PLACEHOLDER: Final = re.compile(r"\{(\w+)\}")
 """A reference to a named value in a text, such as `{wait}`."""

@@ -18,7 +18,7 @@ from ipchain.tools.findings.file import FILE_NAME, LEADER, PROTOCOL, Choices, Fi
 
 _FIRST_VARIED_SEED: Final = 1001
 """Above the seeds of all shipped scenarios, so that no variation repeats a stated run."""
-_CONSENSUS_KEYS: Final = {LEADER: "first_leader", PROTOCOL: "model"}
+_CONSENSUS_KEYS: Final = {LEADER: "first_leader", PROTOCOL: "protocol"}
 
 
 def expand_stated_runs(runs: FindingRuns) -> list[FindingRuns]:
@@ -105,7 +105,7 @@ def _resolve_options(runs: FindingRuns, choices: Choices) -> dict[str, Sequence[
         if listed_options != "all":
             options[key] = listed_options
         elif key == LEADER:
-            options[key] = list_cells(runs)[0].consensus.members
+            options[key] = list_cells(runs)[0].consensus.validators
         else:
             options[key] = MODELS_BY_PREFERENCE
     return options

@@ -21,5 +21,6 @@ def names_plugin(target: str) -> bool:
 def load_protocol_scenario(reference: str) -> Scenario:
     """Load an empty scenario that uses this protocol, read from the working folder. Raises ScenarioError."""
     return load(
-        make_source_from_code(b"ipchain: 1\ntitle: A plugin\noffices: 7\n"), overrides=(f"consensus.model={reference}",)
+        make_source_from_code(b"ipchain: 1\ntitle: A plugin\noffices: 7\n"),
+        overrides=(f"consensus.protocol={reference}",),
     )

@@ -68,7 +68,7 @@ class Elections:
         self._write_us = write_us
         self._processing_us = lines.processing_us
         self._settings = settings or RaftSettings(
-            heartbeat_us=timeout_us[0] // 2,
+            heartbeat_interval_us=timeout_us[0] // 2,
             election_timeout_us=timeout_us,
             pre_vote=False,
             check_quorum=False,

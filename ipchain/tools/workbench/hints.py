@@ -268,7 +268,8 @@ class HintBuilder:
         described = next(
             entry for entry in describe_changed_settings(self._scenario) if entry.setting.name == row.switch
         )
-        key = f"set-{row.switch.removesuffix('.model').replace('.', '-')}-{described.setting.default}"
+        setting = row.switch.removesuffix(".model").removesuffix(".protocol")
+        key = f"set-{setting.replace('.', '-')}-{described.setting.default}"
         # "Had the date of receipt counted" would mislead if it already counts within a limit.
         written_value = strip_positions(described.setting.node)
         counts_receipt = row.switch == "dated_by" and written_value not in ("order", {"model": "order"})

@@ -122,7 +122,7 @@ CASES = {
         ),
         (4 * SECOND - MS,),  # the hub stores the request and its block in one sync
     ),
-    "an observer": Case((SOLD, FAR_US, "consensus.members=[EM, JP, DE]", "consensus.model=raft"), (300 * MS,)),
+    "an observer": Case((SOLD, FAR_US, "consensus.validators=[EM, JP, DE]", "consensus.protocol=raft"), (300 * MS,)),
 }
 
 
@@ -208,7 +208,7 @@ def test_a_rollback_by_all_offices_is_no_disagreement():
 
 
 def test_a_non_validator_counts():
-    settings = ("consensus.model=raft", "consensus.members=[EM, JP, DE]", "governance.members=all")
+    settings = ("consensus.protocol=raft", "consensus.validators=[EM, JP, DE]", "governance.members=all")
     result = run(SOLD, *settings, format_list("faults", US_CUT_OFF))
     # The leader commits after a round trip to a follower.
     assert measure(result) == ((), (15 * SECOND - 2 * DELAY_US,))

@@ -143,6 +143,6 @@ def test_a_calibration_fails_exactly_if_a_bug_is_planted_in_the_rule(run, monkey
 @pytest.mark.parametrize("protocol", ["hub", "pbft", "hotstuff", "tendermint", "authority"])
 def test_a_leader_that_restarts_before_it_is_replaced_is_no_leader_change(run, protocol):
     """Raft is left out: its leader restarts as a follower."""
-    result = run((f"consensus.model={protocol}", "faults=[{at: 2 s, for: 100 ms, crash: leader}]"))
+    result = run((f"consensus.protocol={protocol}", "faults=[{at: 2 s, for: 100 ms, crash: leader}]"))
     assert result.metrics["time_without_leader"].total == 100_000
     assert result.metrics["leader_changes"].total == 0

@@ -40,7 +40,7 @@ def compare_all_pairs(events):
     ["pbft", *(pytest.param(name, marks=pytest.mark.broad) for name in ("raft", "hotstuff", "tendermint", "hub"))],
 )
 def test_it_equals_the_comparison_of_all_pairs(protocol):
-    overrides = (*LOST_PROPOSAL, f"consensus.model={protocol}")
+    overrides = (*LOST_PROPOSAL, f"consensus.protocol={protocol}")
     result = run(*overrides)
     events = [event for _, event in result.trace]
     values = compare_all_pairs(events)

@@ -33,7 +33,7 @@ from tests.support.consensus.raft_network import (
 )
 
 PATIENT = RaftSettings(
-    heartbeat_us=500 * SECOND,
+    heartbeat_interval_us=500 * SECOND,
     election_timeout_us=(1000 * SECOND, 2000 * SECOND),
     pre_vote=False,
     check_quorum=False,
@@ -399,7 +399,7 @@ class TestFigure8:
     def up_to_c(self) -> tuple[Network, Guard]:
         """(a) S1 leads term 2, its entry reaches S2; (b) S5 leads term 3 alone; (c) S1 leads term 4."""
         one_entry = RaftSettings(
-            heartbeat_us=PATIENT.heartbeat_us,
+            heartbeat_interval_us=PATIENT.heartbeat_interval_us,
             election_timeout_us=PATIENT.election_timeout_us,
             pre_vote=False,
             check_quorum=False,

@@ -112,7 +112,7 @@ def test_what_a_description_says_of_a_central_database_is_what_a_run_gives(name)
     scenario, (changes, said) = load(name), DESCRIBED[name]
     answer = answer_to(as_central_database(name, **changes))
 
-    under_hub, problems = examine(name, overrides=("consensus.model=hub",))
+    under_hub, problems = examine(name, overrides=("consensus.protocol=hub",))
     assert under_hub is None or scenario.ledgers or "W662" in {problem.code for problem in problems}
     assert "central" in scenario.description
     assert re.search(said.pattern, all_of(answer), re.IGNORECASE)
@@ -164,7 +164,7 @@ def test_the_central_database_follows_the_changes_of_the_command_line():
 
     assert findings() == ["decides"]
     assert findings("dated_by=receipt") == ["same"]
-    assert findings("consensus.model=hub", "consensus.first_leader=JP") == []
+    assert findings("consensus.protocol=hub", "consensus.first_leader=JP") == []
 
 
 @pytest.mark.slow

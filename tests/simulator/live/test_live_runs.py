@@ -37,7 +37,7 @@ pytestmark = pytest.mark.slow
     ],
 )
 def test_a_scenario_has_the_same_verdicts_and_transactions_simulated_and_live(name, model):
-    simulated, live = both(load(name, overrides=(f"consensus.model={model}",)))
+    simulated, live = both(load(name, overrides=(f"consensus.protocol={model}",)))
 
     assert simulated.finding is Finding.HOLDS
     assert differences(simulated, live) == []
@@ -83,7 +83,7 @@ def test_a_run_that_is_late_beyond_repair_says_so_and_ends_early(monkeypatch):
 
 
 def test_a_live_run_promises_no_digest():
-    live = run(load("licence-conflict", overrides=("consensus.model=pbft",)), transport="memory", speed="max")
+    live = run(load("licence-conflict", overrides=("consensus.protocol=pbft",)), transport="memory", speed="max")
 
     assert live.digest == ""
     assert live.live.transport == "memory"

@@ -22,7 +22,7 @@ duration: 30 days
 skip_quiet: yes
 consensus: {model: raft, first_leader: EM}
 """
-TIGHT = ("consensus.heartbeat=500 ms", "consensus.election_timeout=[1 s, 1200 ms]")
+TIGHT = ("consensus.heartbeat_interval=500 ms", "consensus.election_timeout=[1 s, 1200 ms]")
 UNGUARDED = ("consensus.pre_vote=no", "consensus.check_quorum=no")
 
 

@@ -60,7 +60,7 @@ class Operator:
 
     def __init__(self, network, seed=0):
         self.network = network
-        self.model = MODELS[network.consortium.scenario.consensus.model]
+        self.model = MODELS[network.consortium.scenario.consensus.protocol]
         self.rng = Random(f"key-operator:{seed}")
         self.numbers = count(1)
         self.rights = []

@@ -88,5 +88,5 @@ class DowntimeOracle:
         leaders = [office for at, office, _ in self.leaders if at < since][-1:]
         leaders += [office for at, office, _ in self.leaders if since <= at <= until]
         consensus = self.scenario.consensus
-        blocking_share = BLOCKING_SHARES.get(consensus.model, BFT_BLOCKING_SHARE)
-        return len(removed) >= blocking_share * len(consensus.members) or not removed.isdisjoint(leaders)
+        blocking_share = BLOCKING_SHARES.get(consensus.protocol, BFT_BLOCKING_SHARE)
+        return len(removed) >= blocking_share * len(consensus.validators) or not removed.isdisjoint(leaders)

@@ -94,7 +94,7 @@ def messages(result):
 
     What is said to all is published once, and reaches each of them.
     """
-    kinds = VOTED_IN[result.scenario.consensus.model]
+    kinds = VOTED_IN[result.scenario.consensus.protocol]
     heights = max(len(blocks) for blocks in result.ledgers.values())
     published = reached = 0
     for _, event in result.trace.records:

@@ -245,4 +245,4 @@ def build_vote_record(consensus: Consensus) -> VoteRecord | None:
         "authority": AuthorityVoteRecord(),
         "raft": RaftVoteRecord(),
         "hub": HubVoteRecord(),
-    }.get(consensus.model)
+    }.get(consensus.protocol)

@@ -67,13 +67,13 @@ class SteadyLeaderGuarantee:
     def __init__(self, scenario: Scenario) -> None:
         self.tally = CheckTally()
         settings = scenario.consensus.settings
-        model = MODELS[scenario.consensus.model]
+        model = MODELS[scenario.consensus.protocol]
         self._offices = tuple(office.code for office in scenario.offices)
         self._timeout_us = model.message_table.leader_timeout_us(settings)
         self._is_raft = isinstance(settings, RaftSettings)
         self._rotates_leaders = isinstance(settings, PbftSettings) and settings.rotate_after is not None
         resists_disruption = isinstance(settings, RaftSettings) and settings.pre_vote and settings.check_quorum
-        member_count = len(scenario.consensus.members)
+        member_count = len(scenario.consensus.validators)
         self._tolerated_fault_count = member_count - compute_quorum("raft", member_count) if resists_disruption else 0
         self._local_faults = {
             fault.id

@@ -75,7 +75,7 @@ def build_voters(scenario: Scenario) -> VoterHistory:
     powers = {
         office.code: consensus.power_of(office) for office in scenario.offices if office.code not in non_validators
     }
-    return VoterHistory(consensus.members, next_epoch_of(consensus.settings), powers)
+    return VoterHistory(consensus.validators, next_epoch_of(consensus.settings), powers)
 
 
 def find_groups_in_force(history: list[tuple[Height, VoterGroups]], height: Height) -> VoterGroups:

@@ -281,7 +281,7 @@ class LinkWaits:
         if len(signers_by_epoch) > 1:  # a handover needs the old keys
             offices -= self._with_key_fault
         required = self._required_signatures.get((link.id, sender))
-        model = self._ledgers[sender].consensus.model
+        model = self._ledgers[sender].consensus.protocol
         return all(
             len(offices.intersection(signers)) >= (required or link.needed(model, max(1, len(signers))))
             for signers in signers_by_epoch.values()

@@ -61,7 +61,7 @@ class PowerChecker:
         self._motions: Mapping[str, Content] = {
             step.id: step.decision for step in scenario.whole.steps if step.decision
         }
-        self._model = scenario.consensus.model
+        self._model = scenario.consensus.protocol
         self._validators = ValidatorTracker(scenario)
         self._enacted: dict[str, TimedEvent] = {}
         self._end_reason = ""

@@ -26,7 +26,7 @@ class ExcuseLog:
     watches: Final[tuple[type[Event], ...]] = (*Leadership.watches, Saturated)
 
     def __init__(self, scenario: Scenario) -> None:
-        self._elects_when_idle = MODELS[scenario.consensus.model].elects_when_idle
+        self._elects_when_idle = MODELS[scenario.consensus.protocol].elects_when_idle
         self._leadership = Leadership()
         self._saturations: list[Saturated] = []
 

@@ -127,7 +127,7 @@ def format_disclaimer(view: ComparisonView) -> Iterator[Block]:
     sentences += translate_territorial_note(summary.note, words)
     if has_legal_results(summary):
         sentences.append(words.say("run-view.law-unchecked"))
-    if any("raft" in cell.model.split("+") for cell in summary.cells):
+    if any("raft" in cell.protocol.split("+") for cell in summary.cells):
         sentences.append(words.say("run-view.raft-trusts"))
     text = f"ipchain {summary.made_from.ipchain} · {words.sentences(*sentences)}"
     yield HangingLine("  ", StyledText(text, "faint"))

@@ -163,7 +163,7 @@ class ProcessWorld:
     def begin(self) -> None:
         """Schedule the steps and faults."""
         scenario = self.scenario
-        self.merger.add(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.model, self._offices))
+        self.merger.add(0, RunStarted(scenario.name, scenario.seed, scenario.consensus.protocol, self._offices))
         self._ping_periodically(0)
         self.driver.begin()
 

@@ -21,7 +21,7 @@ _TIMEOUTS: Final = (
     "propose_timeout", "vote_timeout", "timeout_step",
 )  # fmt: skip
 _TIMEOUTS_NEVER_SHORTENED: Final = ("view_change_timeout_cap", "pacemaker_timeout_cap", "turn_timeout_cap", "reminder")
-_IDLE_INTERVALS: Final = ("heartbeat", "status_interval")
+_IDLE_INTERVALS: Final = ("heartbeat_interval", "status_interval")
 
 
 def collect_default_timers(model: str) -> dict[str, Micros]:
@@ -66,9 +66,9 @@ def build_timer_keys(model: str, remedies: Remedies, offices: int = 1) -> dict[s
         timers_us |= {key: duration_us * LONG_TIMEOUT_FACTORS[remedy] for key, duration_us in timeouts_us.items()}
 
     keys: dict[str, str | list[str]] = {key: format_duration(duration_us) for key, duration_us in timers_us.items()}
-    if "heartbeat" in timers_us:
+    if "heartbeat_interval" in timers_us:
         min_heartbeats = 2 if "short" in remedies else REMEDY_FACTOR
-        min_timeout_us = max(timers_us["election_timeout"], min_heartbeats * timers_us["heartbeat"])
+        min_timeout_us = max(timers_us["election_timeout"], min_heartbeats * timers_us["heartbeat_interval"])
         keys["election_timeout"] = [format_duration(min_timeout_us), format_duration(2 * min_timeout_us)]
     return keys
 

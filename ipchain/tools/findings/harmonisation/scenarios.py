@@ -150,7 +150,7 @@ def format_batch_scenario(probes: Sequence[tuple[Case, Test]], amendments: Seque
         "duration: 20 s",
         "network: {profile: lan}",
         *_format_setting([case for case, _ in probes], amendments, with_wipo=with_wipo),
-        "consensus: {model: hub, block_interval: 10 ms}",
+        "consensus: {protocol: hub, block_interval: 10 ms}",
         "steps:",
         *(f"  - {{{step}}}" for step in steps),
     ]

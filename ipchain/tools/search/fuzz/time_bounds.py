@@ -136,10 +136,10 @@ def _count_resend_timeouts(settings: Settings, outages: Collection[FaultDetails]
 def _compute_backlog_us(scenario: Scenario, pace: ConsortiumTiming, faulty_count: int) -> Micros:
     """Compute the time to decide all entries submitted before the healing, if all are still pending."""
     block_count = -(-_count_entries(scenario) // pace.block_size)
-    delays_per_block = _DELAYS_PER_BLOCK.get(scenario.consensus.model, max(_DELAYS_PER_BLOCK.values()))
+    delays_per_block = _DELAYS_PER_BLOCK.get(scenario.consensus.protocol, max(_DELAYS_PER_BLOCK.values()))
     block_us = pace.block_interval_us + delays_per_block * _compute_max_delay_us(pace)
     # There may be fewer members than offices, but the healthy ones are always a majority.
-    healthy_count = max(len(scenario.consensus.members) - faulty_count, faulty_count + 1)
+    healthy_count = max(len(scenario.consensus.validators) - faulty_count, faulty_count + 1)
     failed_turns_us = (
         block_count * faulty_count * _compute_failed_turns_us(scenario.consensus.settings) // healthy_count
     )

@@ -143,6 +143,7 @@ _REQUIRED_KEYS: Final = frozenset(
     {"ipchain", "title", "offices", "duration", "seed", "consensus", "ledgers", *_LIST_SECTIONS}
 )
 _IDENTITY_KEYS: Final = frozenset({"name", "near", "home"})
+_MODEL_KEYS: Final = frozenset({"protocol", "model"})
 _DESCRIPTIVE_KEYS: Final = frozenset({"say", "why", "severity", "workstream"})
 
 
@@ -153,7 +154,7 @@ def list_optional_paths(file: ScenarioData) -> list[Path]:
         if section in SECTIONS_WITH_IDS or not isinstance(content, dict):
             continue
         if section not in {"offices", "ledgers"}:
-            paths += [(section, name) for name in content if name != "model"]
+            paths += [(section, name) for name in content if name not in _MODEL_KEYS]
         for name, child in content.items():
             if isinstance(child, dict):
                 paths += [(section, name, field) for field in child if field not in _IDENTITY_KEYS]
@@ -161,7 +162,7 @@ def list_optional_paths(file: ScenarioData) -> list[Path]:
     for name, ledger in cast("dict[str, dict[str, YamlValue]]", file.get("ledgers", {})).items():
         for key, child in ledger.items():
             if isinstance(child, dict):
-                paths += [("ledgers", name, key, field) for field in child if field != "model"]
+                paths += [("ledgers", name, key, field) for field in child if field not in _MODEL_KEYS]
 
     for section in _LIST_SECTIONS:
         for index, entry in enumerate(list_entries(file, section)):
@@ -201,7 +202,7 @@ def list_abbreviations(file: ScenarioData) -> Iterator[Callable[[ScenarioData], 
 def _abbreviate_consensus(file: ScenarioData, path: Path) -> ScenarioData:
     """Replace the consensus settings at this path by the name of their model."""
     consensus = cast("dict[str, YamlValue]", _get_at_path(file, path[:-1])).get("consensus")
-    return _set_at_path(file, path, consensus["model"]) if isinstance(consensus, dict) else file
+    return _set_at_path(file, path, consensus["protocol"]) if isinstance(consensus, dict) else file
 
 
 def list_timing_neutral_paths(file: ScenarioData) -> list[Path]:
