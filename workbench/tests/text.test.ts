@@ -137,7 +137,7 @@ void test("switches that are turned off and on again give every shipped text bac
   }
 });
 
-for (const release of ["02b1c81b", "a5fcb29b", "48a63052", "7d862bf3", "11b76aa3", "3f454b2e"]) {
+for (const release of ["02b1c81b", "a5fcb29b", "48a63052", "7d862bf3", "11b76aa3", "3f454b2e", "733657130"]) {
   void test(`a link of the release ${release} gives its story`, async () => {
     const stored = JSON.parse(readFileSync(`../tests/released/${release}/link.json`, "utf8")) as Record<string, string>;
     const [, version, packed = ""] = new URL(stored.link ?? "").hash.split("/");

@@ -15,10 +15,11 @@ VERSIONS = {
     "7d862bf3": "0.5.0",
     "11b76aa3": "0.6.0",
     "3f454b2e": "0.7.0",
+    "733657130": "0.8.0",
 }
 """The releases with an archive, a lock and columns, and the version that they wrote into them."""
 
-SINCE_0_7 = ("3f454b2e",)
+SINCE_0_7 = ("3f454b2e", "733657130")
 SINCE_0_6 = ("11b76aa3", *SINCE_0_7)
 SINCE_0_5 = ("7d862bf3", *SINCE_0_6)
 SINCE_0_4 = ("48a63052", *SINCE_0_5)

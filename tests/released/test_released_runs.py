@@ -1,0 +1,110 @@
+"""A stored run opens with its own verdict and results, also where today's version would play its scenario differently.
+
+`make_runs.py` wrote the samples. Those of 0.2.0 and 0.6.0 need an old ruling outside `rights`.
+"""
+
+import html
+import json
+from pathlib import Path
+
+import pytest
+
+import ipchain
+from ipchain.cli.app import main
+from tests.support.released.releases import RELEASED, unpack
+from tests.support.released.stored_runs import read_printed_json, read_results
+
+pytestmark = pytest.mark.slow
+
+RUNS_OF_0_8 = (
+    "admitted-outsider-1",
+    "answers-1",
+    "bare-seed",
+    "guessed-code-page-1",
+    "guessed-column-1",
+    "guessed-date-1",
+    "guessed-kind-1",
+    "jump-during-vote-1",
+    "ledger-section-1",
+    "lone-pay-1",
+    "lone-server-1",
+    "lone-server-compared",
+    "own-durability-1",
+    "own-durability-compared",
+    "own-nothing-lost-1",
+    "own-nothing-lost-compared",
+    "plugin-1",
+    "skip-quiet-1",
+    "stall-1",
+    "variant-drops-key",
+    "variants-without-compare-1",
+)
+RUNS = [("02b1c81b", "thief-1"), ("11b76aa3", "goods-1"), *(("733657130", name) for name in RUNS_OF_0_8)]
+
+
+@pytest.fixture
+def open_run(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def unpack_run(name, release="733657130"):
+        unpack(RELEASED / release / "runs.tar.xz", tmp_path)
+        return Path("runs", name)
+
+    return unpack_run
+
+
+def read_json(*path):
+    return json.loads(Path(*path).read_bytes())
+
+
+def read_page():
+    return html.unescape(Path("page.html").read_text(encoding="utf-8"))
+
+
+def read_files(folder):
+    return {file: file.read_bytes() for file in folder.rglob("*") if file.is_file()}
+
+
+@pytest.mark.parametrize(("release", "name"), RUNS)
+def test_a_stored_run_opens_with_its_results_and_stays_unchanged(open_run, release, name):
+    run = open_run(name, release)
+    files = read_files(run)
+    stored = read_json("results", f"{name}.json")
+
+    assert read_results(run, stored["answers"]) == stored
+    assert main(["report", str(run), "--output", "page.html"]) == 0
+    assert read_json(run, "summary.json")["title"] in read_page()
+    assert read_files(run) == files
+
+
+@pytest.mark.parametrize("name", [name for name in RUNS_OF_0_8 if not name.endswith("-1")])
+def test_a_stored_comparison_keeps_its_options_and_means(open_run, name):
+    run = open_run(name)
+    figure = read_json(run, "summary.json")["figures"][0]
+    comparison = ipchain.compare(run)
+
+    assert comparison.made == 0
+    assert list(comparison.summary(figure["term"])["estimate"]) == [cell["mean"]["value"] for cell in figure["cells"]]
+
+
+def test_a_stored_stall_stays_a_stall(open_run):
+    assert main(["report", str(open_run("stall-1")), "--output", "page.html"]) == 0
+    assert "The ledger stalled" in read_page()
+
+
+def test_the_key_answers_of_a_stored_run_is_its_question_under_todays_name(open_run):
+    run = open_run("answers-1")
+    (stored,) = read_json(run, "summary.json")["answer"]["questions"]
+    offer = read_printed_json("ask", str(run), "--json")["questions"][0]
+    answer = read_printed_json("ask", str(run), "metric", "commit_latency", "--stat", "max", "--json")
+
+    assert stored["slots"] == {"name": "time_to_final", "stat": "max"}
+    assert offer["slots"] == {"name": "commit_latency", "stat": "max"}
+    assert answer["value"] == stored["value"]
+
+
+def test_the_metric_of_a_plugin_opens_without_its_code(open_run):
+    run = open_run("plugin-1")
+    (stored,) = read_json(run, "summary.json")["answer"]["questions"]
+
+    assert read_printed_json("ask", str(run), "metric", "block_size", "--json")["value"] == stored["value"]
