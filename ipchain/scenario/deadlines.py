@@ -18,6 +18,8 @@ from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import KIND_OF, AmendRule, ChangeRules, ExpelOffice, SuspendOffice, Upgrade
 from ipchain.governance.periods import LedgerCalendar
 from ipchain.governance.settings import parse_settings_change
+from ipchain.rights.clauses import NAMED_CHANGES
+from ipchain.rights.law import parse_law_version
 from ipchain.scenario.checking.step_dates import find_earliest_step_times
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import find_link_to_office, list_remote_offices
@@ -60,9 +62,11 @@ class StepMoments:
         self._relayer_outages = [outage for outage in outages if outage.is_of_relayers]
         self._slack_us = slack_us
         self._calendar = LedgerCalendar.starting_on(scenario.calendar)
-        self.can_have_named_changes = True
+        # The windows of a stored run are laid out again when it is opened, so its own edition counts.
+        laws = (scenario.law, *filter(None, (parse_law_version(step.proposed_version) for step in scenario.steps)))
+        self.can_have_named_changes = any(map(NAMED_CHANGES.is_in_version, laws))
         """True if a period can end at midnight, whatever the clock showed when it began."""
-        self._can_have_older_law = False
+        self._can_have_older_law = not all(map(NAMED_CHANGES.is_in_version, laws))
         self._steps = {step.id: step for step in scenario.steps}
         self._earliest_us = find_earliest_step_times(scenario.steps)
         self._proposals = {step.id: step.act for step in scenario.steps if isinstance(step.act, Propose)}
@@ -171,6 +175,8 @@ class StepMoments:
 
     def _list_departures(self) -> set[Micros]:
         """Return the moments at which a member can leave, which can decide an open motion."""
+        if not self.can_have_named_changes:
+            return set()
         moments = self._list_due_moments()
         for vote_id, vote in self._votes.items():
             proposal = self._proposals.get(vote.proposal)
@@ -181,7 +187,9 @@ class StepMoments:
     def _list_period_ends(self, step_id: str, periods_us: set[Micros]) -> set[Micros]:
         """Return the moments at which one of these periods can end if it begins with the step."""
         starts = self.get_moments(step_id)
-        ends = set()
+        ends = list_deadlines(starts, tuple(periods_us)) if self._can_have_older_law else set()
+        if not self.can_have_named_changes:
+            return ends
 
         for start_us, period_us in product(starts, periods_us):
             end_us = self._calendar.find_period_end(start_us, period_us)

@@ -5,6 +5,7 @@ from datetime import datetime, time
 from ipchain.foundation.names import Micros
 from ipchain.foundation.run_clock import MICROSECOND
 from ipchain.rights.calendar import add_term
+from ipchain.rights.clauses import ROYALTY_BY_CONTRACT
 from ipchain.rights.refused_licences import UNRECORDABLE
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Step
@@ -33,6 +34,8 @@ def needs_first_entry(step: Step, scenario: Scenario) -> bool:
 
 def is_forwarded_although_refused(step: Step, reason: str, scenario: Scenario) -> bool:
     """Return whether an office passes on a licence, or its end, that it refuses only because it keeps no record."""
+    if not ROYALTY_BY_CONTRACT.is_in_version(scenario.law):
+        return False
     return reason == "no-such-licence" if step.verb == "end-licence" else reason in UNRECORDABLE
 
 

@@ -65,11 +65,10 @@ def can_have_matches(scenario: Scenario) -> bool:
 
 def list_contract_matches(scenario: Scenario) -> list[ContractMatch]:
     """List the matches in the order of execution."""
-    law_changes = _forecast_law_changes(scenario)
     if not can_have_matches(scenario):
         return []
 
-    ledger, laws_by_step = _execute_steps(scenario, law_changes)
+    ledger = _execute_steps(scenario, _forecast_law_changes(scenario))
     contracts_by_entry = {act.entry: act.contract for act in ledger.registers.list_all_dealings()}
     steps = {step.id: step for step in scenario.steps if step.verb in _VERBS_THAT_COUNT_ONCE}
     first_steps: dict[tuple[str, str], str] = {}
@@ -122,7 +121,7 @@ def _list_contract_keys(step: Step) -> Iterator[tuple[str, str | bytes]]:
 def _forecast_law_changes(scenario: Scenario) -> Sequence[LawChange]:
     motions = (step.act.content for step in scenario.steps if isinstance(step.act, Propose))
     proposes_law = any(isinstance(motion, Upgrade) and parse_law_version(motion.version) for motion in motions)
-    if not proposes_law or scenario.ledgers or not can_have_matches(scenario):
+    if not proposes_law or scenario.ledgers:
         return ()
     return forecast_votes(scenario).law_changes
 
@@ -142,13 +141,8 @@ def _count_law_changes(
     return counts
 
 
-def _execute_steps(
-    scenario: Scenario, law_changes: Sequence[LawChange]
-) -> tuple["StandaloneRegisters", dict[str, str]]:
-    """Execute the steps in the order, and on the days, in which their offices would submit them.
-
-    Return the registers, and the law under which each step was executed.
-    """
+def _execute_steps(scenario: Scenario, law_changes: Sequence[LawChange]) -> "StandaloneRegisters":
+    """Execute the steps in the order, and on the days, in which their offices would submit them."""
     from ipchain.scenario.standalone_registers import StandaloneRegisters  # noqa: PLC0415 - few scenarios have a match
 
     ledger = StandaloneRegisters(scenario, [office.code for office in scenario.offices])
@@ -190,7 +184,7 @@ def _execute_steps(
         for _, receipt in ledger.executed_entries[entry_count:]:
             if receipt.outcome == "committed" or is_forwarded_although_refused(step, receipt.reason, scenario):
                 forwarded_ids.add(step_id)
-    return ledger, laws_by_step
+    return ledger
 
 
 def _import_named_rights(scenario: Scenario, ledger: "StandaloneRegisters") -> None:

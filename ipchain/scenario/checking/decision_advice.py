@@ -1,23 +1,20 @@
 """Warnings about decisions that do more or less than they seem to: short votes, members without a say, undone rules."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import cast
 
 from ipchain.foundation.names import OfficeId
-from ipchain.governance.constitution import Constitution, DecisionKind, get_chamber_weights
+from ipchain.governance.constitution import get_chamber_weights
 from ipchain.governance.council import Amended
-from ipchain.governance.electorate import Rule
-from ipchain.governance.motions import AdmitOffice, AdmitWithVotes, ChangeRules
+from ipchain.governance.motions import AdmitOffice, AdmitWithVotes
 from ipchain.governance.periods import LedgerCalendar
 from ipchain.governance.plugin_rule import PluginRule
 from ipchain.governance.voting_record import Poll
-from ipchain.rights.clauses import EDITION_2027_05
 from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.describing.vote_forecast import VoteForecast
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_voting_period, join_with_and
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport, iter_scalars
-from ipchain.scenario.sections.governance import iter_initial_rule_blocks, list_unnamed_changes
+from ipchain.scenario.sections.governance import iter_initial_rule_blocks
 from ipchain.scenario.sections.steps import Propose
 from ipchain.scenario.sections.steps.ids import assign_ids
 
@@ -33,11 +30,9 @@ def advise_on_decisions(top: ParsedMapping, scenario: Scenario, forecast: VoteFo
 
     for index, amendment in enumerate(forecast.amendments):
         content = contents.get(amendment.motion)
-        if isinstance(content, ChangeRules):
-            _warn_of_undone_values(amendment, content, motion_blocks[amendment.motion], report)
-        elif isinstance(content, AdmitOffice) and not isinstance(content, AdmitWithVotes):
+        if isinstance(content, AdmitOffice) and not isinstance(content, AdmitWithVotes):
             chambers = _list_chambers_without_votes(content.office, forecast.amendments[index:])
-            _warn_of_member_without_votes(content.office, chambers, motion_blocks[amendment.motion], scenario, report)
+            _warn_of_member_without_votes(content.office, chambers, motion_blocks[amendment.motion], report)
 
     _warn_of_endorser_shortages(top, forecast, report)
 
@@ -103,26 +98,10 @@ def _list_chambers_without_votes(office: OfficeId, amendments: Sequence[Amended]
 
 
 def _warn_of_member_without_votes(
-    office: OfficeId, empty_chambers: Sequence[str], block: ParsedMapping, scenario: Scenario, report: ProblemReport
+    office: OfficeId, empty_chambers: Sequence[str], block: ParsedMapping, report: ProblemReport
 ) -> None:
     if not empty_chambers:
         return
     message = f"{office} is admitted without votes in {join_with_and([repr(name) for name in empty_chambers])}"
     advice = "State its votes beside those of the members, or give it some by a motion 'change-weight'."
     report.add("W656", block.locate_key("office"), message, "", advice)
-
-
-def _warn_of_undone_values(
-    amendment: Amended, change: ChangeRules, block: ParsedMapping, report: ProblemReport
-) -> None:
-    """Warn if the whole rule of an older edition resets a value that the motion does not name."""
-    old_rule = _get_rule(amendment.before, change.decision)
-    becomes = block.get_mapping("becomes") or block
-    if undone_keys := list_unnamed_changes(becomes, old_rule, change.build_rule()):
-        message = f"under this edition of the law, the motion also resets {join_with_and(undone_keys)}"
-        advice = f"Repeat the values in force under 'becomes', or write 'law: {EDITION_2027_05}'."
-        report.add("W657", becomes.position, message, "", advice)
-
-
-def _get_rule(constitution: Constitution, decision: str) -> Rule:
-    return constitution.rule_for(cast("DecisionKind", decision)) if decision else constitution.default

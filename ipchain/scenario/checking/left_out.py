@@ -77,7 +77,7 @@ class LawSimplification(Struct, frozen=True):
     """One simplification of the law.
 
     `implementing_clause` is the clause that implements the missing rule, if there is one: the simplification then
-    applies only to editions of the law without that clause.
+    applies only to stored runs whose edition lacks that clause.
     """
 
     key: str
@@ -112,10 +112,7 @@ def describe_law_simplifications(
 
         description = _say(omission.key)
         if omission.implementing_clause:
-            edition = get_edition(scenario.law)
-            description = _say(
-                "in-old-law", what=description, law=edition, new=omission.implementing_clause.first_edition
-            )
+            description = _say("in-old-law", what=description, law=get_edition(scenario.law))
         names = (name_step(step_id) if name_step else answer_clause("quoted", name=step_id) for step_id in step_ids)
         yield _say("touched", what=description, steps=join_with_and(dict.fromkeys(names)))
 
@@ -202,6 +199,8 @@ def _find_steps_with_deadline(story: StepIndex) -> Iterator[Step]:
 
 def _find_possible_holidays(story: StepIndex) -> Iterator[Step]:
     """Find the steps that were late by so little that an unlisted public holiday could have saved them."""
+    if not clauses.LAST_DAY_COUNTS.is_in_version(story.scenario.law):
+        return
     offices_with_holidays = {office.code for office in story.scenario.offices if office.legal.closed}
     for step in story.find_refused(_find_steps_with_deadline(story), MISSED_DEADLINE_REASONS, _MAX_HOLIDAY_DAYS):
         if _get_named_office(step) not in offices_with_holidays:
@@ -454,6 +453,8 @@ def _find_dealings_at_wipo(story: StepIndex) -> Iterator[Step]:
             rights_at_wipo.add(step.right)
 
     verbs = {"surrender"}
+    if not clauses.REQUESTS_AT_WIPO.is_in_version(story.scenario.law):
+        verbs |= {"assign", "record", "license"}
     for step in story.find_later(extensions, lambda step: step.verb in verbs):
         is_at_wipo = _get_named_office(step) == INTERNATIONAL_BUREAU
         if getattr(step.act, "new_name", ""):

@@ -37,7 +37,7 @@ def advise_on_links(top: ParsedMapping, scenario: Scenario, report: ProblemRepor
     for link in scenario.links:
         for ledger in scenario.ledgers:
             if ledger.name in link.between:
-                warnings += _find_signer_shortages(link, ledger, motions, drops_notaries=True)
+                warnings += _find_signer_shortages(link, ledger, motions)
 
     blocks_by_id = dict(zip((step.id for step in scenario.steps), top.blocks("steps"), strict=True))
     for step, code, message, advice in warnings:
@@ -59,13 +59,8 @@ def _forecast_adopted_motions(scenario: Scenario) -> Iterator[_AdoptedMotion]:
         yield from ((notice.due_at, steps_by_id[notice.motion], notice.content) for notice in forecast.notices)
 
 
-def _find_signer_shortages(
-    link: LedgerLink, sender: Ledger, motions: list[_AdoptedMotion], *, drops_notaries: bool
-) -> Iterator[_LinkWarning]:
-    """Find the motions after which the sending ledger has fewer signers than the link requires.
-
-    `drops_notaries` is true if an expelled office ceases to be a notary. Otherwise that is warned about too.
-    """
+def _find_signer_shortages(link: LedgerLink, sender: Ledger, motions: list[_AdoptedMotion]) -> Iterator[_LinkWarning]:
+    """Find the motions after which the sending ledger has fewer signers than the link requires."""
     receiver = link.get_peer(sender.name)
     members = set(sender.consensus.validators)
     non_validators = sender.governance.constitution.non_validators
@@ -80,9 +75,6 @@ def _find_signer_shortages(
         if is_by_sender and isinstance(content, ExpelOffice):
             members.discard(content.office)
             expelled.add(content.office)
-            if link.notaries and content.office in notaries and not drops_notaries:
-                message = f"under this edition of the law, {content.office} stays a notary of '{link.id}'"
-                yield step, "W619", message, "Write 'law: 2027-01'."
         elif is_by_sender and isinstance(content, AdmitOffice):
             members.add(content.office)
             expelled.discard(content.office)
@@ -119,8 +111,7 @@ def _find_early_releases(scenario: Scenario, motions: list[_AdoptedMotion]) -> I
         link = next(link for link in own_links if move.act.to_office in offices_by_ledger[link.get_peer(move.ledger)])
         expiry_us = scenario.clock.to_ledger_time(move.at_us or 0) + link.expires_us
         if decided_at_us < expiry_us:
-            result = "it will be refused"
-            message = f"'{step.id}' releases a title whose packet can still arrive, so {result}"
+            message = f"'{step.id}' releases a title whose packet can still arrive, so it will be refused"
             advice = f"The packet of '{move_id}' is valid at least until {_format_ledger_time(expiry_us, scenario)}."
             yield step, "W620", message, advice
 

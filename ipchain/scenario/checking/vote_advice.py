@@ -20,7 +20,6 @@ from ipchain.scenario.checking.step_dates import estimate_step_dates, find_votin
 from ipchain.scenario.completing.guarantees import find_initial_schemas
 from ipchain.scenario.describing.vote_forecast import PredictedRefusal, VoteForecast, forecast_votes
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import find_shared_records_law
 from ipchain.scenario.reading.figures import format_duration, join_with_and
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.expectations import Decision, Outcome
@@ -68,7 +67,7 @@ def _is_only_recorded(content: Content, scenario: Scenario) -> bool:
     """Return whether a motion is an upgrade that changes no law or setting, or admits an office that does not run."""
     if any(parse_link_draft(content)) or parse_link_change(content):
         return False
-    if isinstance(content, Upgrade) and parse_settings_change(content.version) and find_shared_records_law(scenario):
+    if isinstance(content, Upgrade) and parse_settings_change(content.version):
         return False
     if isinstance(content, AdmitOffice):
         return content.office not in {office.code for office in scenario.offices}
@@ -77,7 +76,7 @@ def _is_only_recorded(content: Content, scenario: Scenario) -> bool:
 
 def _suggest_schema_syntax(content: Content, scenario: Scenario) -> str:
     """Explain how to name a schema if an upgrade's version seems meant as one. Otherwise return an empty string."""
-    if not isinstance(content, Upgrade) or not find_shared_records_law(scenario):
+    if not isinstance(content, Upgrade):
         return ""
     if "schema" in content.version.lower() or find_initial_schemas(scenario):
         return "a schema is the word and a whole number: write 'version: schema 2'"

@@ -8,6 +8,7 @@ from collections.abc import Collection, Mapping
 from typing import Final, NamedTuple
 
 from ipchain.foundation.names import OfficeId, PartyId
+from ipchain.rights import clauses
 from ipchain.rights.law import build_office_law
 from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_profile import Kind
@@ -84,6 +85,8 @@ class PlannedFilings:
     def count_applications(self, extension: Extend, owners: Collection[str]) -> int:
         """Count the holder's requests: one for all designations, and one for each direct filing or national phase."""
         origin = build_office_law(self._profiles[extension.at_office])
+        if not origin.has(clauses.ROUTES) and extension.route != DIRECT:
+            return 1  # such an edition has no routes, and every extension is one designation
 
         kind = self._kinds.get(extension.right.partition("/")[0], Kind.TRADE_MARK)
         route = choose_route_from(origin, kind, extension.route)

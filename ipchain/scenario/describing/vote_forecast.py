@@ -182,14 +182,12 @@ def forecast_votes(scenario: Scenario) -> VoteForecast:
 class StepSchedule(Struct, frozen=True):
     """The ledger time at which each step is due, and the voting period of the rule in force for each motion.
 
-    `deadlines_us` has the last moment at which each motion or notice needs a block. The ledger itself counts the
-    months of the `calendar_motions`, which are those under the clause `named-changes`.
+    `deadlines_us` has the last moment at which each motion or notice needs a block.
     """
 
     due_us: dict[str, Micros] = {}
     rule_periods_us: dict[str, Micros] = {}
     deadlines_us: dict[str, Micros] = {}
-    calendar_motions: set[str] = set()
 
 
 def forecast_schedule(scenario: Scenario) -> StepSchedule:
@@ -237,7 +235,7 @@ class _Forecaster:
 
     def __init__(self, scenario: Scenario, calendar: LedgerCalendar, direction: int, end_us: Micros) -> None:
         self.council = Council(scenario.governance.constitution, calendar=calendar)
-        self._set_law(scenario.law)
+        self.council.set_law(has_named_changes=True, has_severability=True)
         self._amendments: list[Amended] = []
         self._notices: list[Scheduled] = []
         self._law_changes: list[LawChange] = []
@@ -288,9 +286,6 @@ class _Forecaster:
             law_changes=tuple(self._law_changes),
         )
 
-    def _set_law(self, law: str) -> None:
-        self.council.set_law(has_named_changes=True, has_severability=True)
-
     def _list_awaited_polls(self) -> list[Poll]:
         return list(filter(None, map(self.council.get_poll, self._open_votes)))
 
@@ -337,8 +332,6 @@ class _Forecaster:
         rule_period_us = max(rule.period_us, rule.min_period_us)
         self.schedule.rule_periods_us[motion] = rule_period_us
         self.schedule.deadlines_us[motion] = record.find_period_end(due_us, act.open_for_us or rule_period_us)
-        if record.has_named_changes:
-            self.schedule.calendar_motions.add(motion)
 
     def _enter_block(self, due_us: Micros, step: Step, acts: tuple[tuple[OfficeId, GovernanceAct], ...]) -> bool:
         """Enter the acts as one block, and return whether any of them was accepted."""
@@ -387,7 +380,6 @@ class _Forecaster:
                     if event.is_notice:
                         self._notices.append(event)
                 case Enacted(content=Upgrade(version)) if law := parse_law_version(version):
-                    self._set_law(law)
                     self._law_changes.append(LawChange(event.motion, law, now_us, frozenset(self.schedule.due_us)))
                 case Enacted(content=Upgrade(version)) if change := parse_settings_change(version):
                     self._settings = self._settings.changed(change)

@@ -18,7 +18,7 @@ class CertifiedRights:
     def __init__(self, steps: Iterable[Step]) -> None:
         self._filed_rights = {step.right.partition("/")[0] for step in steps if isinstance(step.act, Certify)}
         self._is_held: dict[OfficeId, dict[str, bool]] = {}
-        """By office and division, whether that office's register has it. Only the edition 2027-06 reports this."""
+        """By office and division, whether that office's register has it."""
         self._rights_by_step: dict[str, str] = {}
 
     def observe(self, event: EntryExecuted) -> None:

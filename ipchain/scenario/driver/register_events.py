@@ -45,7 +45,7 @@ def build_right_events(office: OfficeId, view: RightView) -> Iterator[Event]:
 
 
 def build_holdings_event(office: OfficeId, registers: Registers, right: RightId, today: date) -> HoldingsShown | None:
-    """Build the event that says which division has which office and class. None if undivided, or before 2027-06."""
+    """Build the event that says which division has which office and class. None if undivided."""
     family = list(walk_family(right, registers.right))
     if len(family) < 2:
         return None

@@ -1,8 +1,7 @@
 """Run the scenario steps that cross a link: `recognise`, `move`, and `extend` to an office of another ledger.
 
-Such a step submits one `send` for each office abroad, that is, on another ledger. Since the edition 2027-01, an
-extension is an ordinary step of its own ledger, which creates the packets itself. If that edition was adopted by a vote
-during the run, the step submits one `extend` for each office.
+A recognition or move submits a `send` for the office abroad, that is, on another ledger. An extension is an ordinary
+step of its own ledger, which creates the packets itself.
 
 - A recognition is decided when the office that receives the licence has ruled on it.
 - An extension is decided when the requesting office has all answers, because only then can it grant licences there.
@@ -10,7 +9,6 @@ during the run, the step submits one `extend` for each office.
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
 
 from ipchain.foundation.names import Micros, OfficeId, RightId
 from ipchain.foundation.trace import (
@@ -22,33 +20,17 @@ from ipchain.foundation.trace import (
     PacketSettled,
     PacketTaken,
     Requested,
-    SharingBegan,
     StepDecided,
 )
 from ipchain.governance.motions import ExpelOffice, SuspendOffice
 from ipchain.interop.packets import SendPacket
 from ipchain.ledger.key_registry import KEY_FAULTS
-from ipchain.rights import actions
 from ipchain.scenario.driver.driver import ScenarioDriver
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import extract_local_step, find_link_to_office, list_remote_offices
+from ipchain.scenario.parts import find_link_to_office, list_remote_offices
 from ipchain.scenario.sections.ledgers import find_link_between
 from ipchain.scenario.sections.steps import Extend, License, Move, Propose, Recognise, Step
 from ipchain.simulator.linked_ledgers.lock_owner import HashLockOwner
-
-
-@dataclass(slots=True)
-class _Crossing:
-    """A cross-ledger step in progress.
-
-    `addressed_offices` must answer it. `answers` maps each office that has answered to `accepted` or `refused`.
-    `refusal_reason` is the reason for the first refusal.
-    """
-
-    step: Step
-    addressed_offices: frozenset[OfficeId]
-    answers: dict[OfficeId, str] = field(default_factory=dict)
-    refusal_reason: str = ""
 
 
 class CrossLedgerSteps:
@@ -75,68 +57,53 @@ class CrossLedgerSteps:
         self._steps_by_id = {step.id: step for step in scenario.steps}
 
         crossing_steps = [step for step in scenario.steps if list_remote_offices(step, scenario)]
-        self.steps = tuple(step for step in crossing_steps if extract_local_step(step, scenario) is not step)
+        self.steps = tuple(step for step in crossing_steps if not isinstance(step.act, Extend))
         """The steps that must be started with `run`. Their own ledger runs the others."""
-        self._crossings = {step.id: _Crossing(step, _list_addressed_offices(step)) for step in crossing_steps}
-        self._step_of_local_part: dict[str, str] = {}
-        for step in self.steps:
-            if part := extract_local_step(step, scenario):
-                self._step_of_local_part[part.id] = step.id
+        self._decided_ids: set[str] = set()
 
         self._licence_entries: dict[str, EntryExecuted] = {}
         """The digest of the entry of each licence step."""
         self._sends = {
-            f"{step.id}/to/{office}": (self._crossings[step.id], office)
+            f"{step.id}/to/{office}": (step, office)
             for step in crossing_steps
             for office in list_remote_offices(step, scenario)
         }
         """The step and the addressed office of each packet, by the reference of its request."""
-        self._packets: dict[str, tuple[_Crossing, OfficeId]] = {}
+        self._packets: dict[str, tuple[Step, OfficeId]] = {}
         """The same, by the digest of the packet."""
-        self._sharing: set[tuple[str, OfficeId]] = set()
-        """The links that have begun to share records, each paired with every office that has reported it."""
 
     @property
     def listeners(self) -> Listeners:
         """The events to observe in the trace of every ledger."""
-        kinds = (EntryExecuted, PacketSent, PacketHeld, PacketTaken, PacketSettled, SharingBegan, StepDecided)
+        kinds = (EntryExecuted, PacketSent, PacketHeld, PacketTaken, PacketSettled)
         return dict.fromkeys(kinds, (self._observe,))
 
     def run(self, step: Step, now: Micros) -> None:
-        """Submit the packets of a step that is due."""
+        """Submit the packet of a step that is due."""
         act = step.act
-        assert isinstance(act, Extend | Recognise | Move), act
+        assert isinstance(act, Recognise | Move), act
         source = self._steps_by_id[act.source] if isinstance(act, Recognise) else step
         if isinstance(source.act, Propose):
             self._send_decision(step, act.at_office, source, now)
             return
 
-        assert isinstance(source.act, Extend | License | Move), source
+        assert isinstance(source.act, License | Move), source
         right = source.act.right
         driver = self._drivers[source.ledger]
         self._record(now, Requested(step.id, True, act.at_office, step.verb, right, now))
         self._report_milestone(now, step.id, "submitted")
 
-        for office in list_remote_offices(step, self._scenario):
-            reference = f"{step.id}/to/{office}"
-            if isinstance(act, Recognise):
-                link = self._find_link_between(source.ledger, step.ledger)
-                right, entry = self._find_licence_entry(source)
-                send = SendPacket(link, "licence", right, office, entry)
-            elif isinstance(act, Move):
-                link = self._find_link_to(step.ledger, office)
-                if owner := self._create_lock_owner(step.id, step.ledger, link):
-                    self._lock_owners[step.id] = owner
-                send = SendPacket(link, "title", right, office, hashlock=owner.hashlock if owner else b"")
-            elif (self._find_link_to(step.ledger, office), act.at_office) in self._sharing:
-                # The ledger creates the packet itself, and appends the office to the reference once more.
-                self._sends[f"{reference}/to/{office}"] = self._sends[reference]
-                extend = actions.Extend(right, (office,), act.route, act.claims_priority)
-                driver.submit(now, act.at_office, reference, extend, "extend", right)
-                continue
-            else:
-                send = SendPacket(self._find_link_to(step.ledger, office), "extension", right, office)
-            driver.submit(now, source.act.at_office, reference, send, "send", right)
+        (office,) = list_remote_offices(step, self._scenario)
+        if isinstance(act, Recognise):
+            link = self._find_link_between(source.ledger, step.ledger)
+            right, entry = self._find_licence_entry(source)
+            send = SendPacket(link, "licence", right, office, entry)
+        else:
+            link = self._find_link_to(step.ledger, office)
+            if owner := self._create_lock_owner(step.id, step.ledger, link):
+                self._lock_owners[step.id] = owner
+            send = SendPacket(link, "title", right, office, hashlock=owner.hashlock if owner else b"")
+        driver.submit(now, source.act.at_office, f"{step.id}/to/{office}", send, "send", right)
 
     def _send_decision(self, step: Step, office: OfficeId, proposal: Step, now: Micros) -> None:
         """Send the decision on a proposal to an office of another ledger.
@@ -183,16 +150,12 @@ class CrossLedgerSteps:
                 owner.on_open_executed(event)
             elif event.office == event.signer and event.outcome != "repeated" and event.reason not in KEY_FAULTS:
                 self._on_own_entry_executed(now, event)
-        elif type(event) is SharingBegan:
-            self._sharing.add((event.link, event.office))
         elif type(event) is PacketSent:
             self._on_packet_sent(now, event)
         elif type(event) is PacketHeld and event.packet in self._packets:
             self._on_packet_held(now, *self._packets[event.packet])
         elif isinstance(event, PacketTaken | PacketSettled):
             self._on_packet_taken_or_settled(now, event)
-        elif type(event) is StepDecided and event.step in self._step_of_local_part:
-            self._on_local_part_decided(now, event)
 
     def _find_lock_owner(self, reference: str) -> HashLockOwner | None:
         step_id = reference.partition("/")[0]
@@ -208,23 +171,21 @@ class CrossLedgerSteps:
             if owner := self._find_lock_owner(event.reference):
                 owner.on_lock_executed(event)
         elif event.verb in {"send", "extend"} and event.outcome == "refused" and event.reference in self._sends:
-            crossing, office = self._sends[event.reference]
-            self._count_answer(now, crossing, office, event.reason)
+            step, office = self._sends[event.reference]
+            self._count_answer(now, step, office, event.reason)
 
     def _on_packet_sent(self, now: Micros, event: PacketSent) -> None:
         if event.reference not in self._sends:
             return
-        crossing, office = self._sends[event.reference]
-        self._packets[event.packet] = (crossing, office)
+        step, office = self._sends[event.reference]
+        self._packets[event.packet] = (step, office)
 
-        step_id = crossing.step.id
-        self._report_milestone(now, step_id, "accepted")
-        self._report_milestone(now, step_id, "sent")
-        if owner := self._lock_owners.get(step_id):
+        self._report_milestone(now, step.id, "accepted")
+        self._report_milestone(now, step.id, "sent")
+        if owner := self._lock_owners.get(step.id):
             owner.begin(now, event)
 
-    def _on_packet_held(self, now: Micros, crossing: _Crossing, office: OfficeId) -> None:
-        step = crossing.step
+    def _on_packet_held(self, now: Micros, step: Step, office: OfficeId) -> None:
         link = find_link_to_office(self._scenario, step.ledger, office)
         assert link is not None, (step.ledger, office)
         receiver = next(ledger for ledger in link.between if ledger != step.ledger)
@@ -235,14 +196,14 @@ class CrossLedgerSteps:
         """Handle a packet that the receiving ledger has taken, or whose outcome the sending ledger has entered."""
         if event.packet not in self._packets:
             return
-        crossing, office = self._packets[event.packet]
-        act = crossing.step.act
+        step, office = self._packets[event.packet]
+        act = step.act
         assert isinstance(act, Extend | Recognise | Move), act
         is_taken = isinstance(event, PacketTaken)
-        owner = self._lock_owners.get(crossing.step.id)
+        owner = self._lock_owners.get(step.id)
 
         if is_taken:
-            self._report_milestone(now, crossing.step.id, "taken")
+            self._report_milestone(now, step.id, "taken")
         if owner is not None:
             if is_taken:
                 owner.advance("declined" if event.reason else "opened")
@@ -253,46 +214,17 @@ class CrossLedgerSteps:
         is_deciding_event = is_taken if isinstance(act, Recognise) else not is_taken
         if event.office == act.at_office and is_deciding_event:
             lock_refusal = owner.refusal_reason if owner else ""
-            self._count_answer(now, crossing, office, lock_refusal or event.reason)
+            self._count_answer(now, step, office, lock_refusal or event.reason)
 
-    def _on_local_part_decided(self, now: Micros, event: StepDecided) -> None:
-        """Count the answers of the offices on the step's own ledger."""
-        crossing = self._crossings[self._step_of_local_part[event.step]]
-        local_offices = crossing.addressed_offices.difference(list_remote_offices(crossing.step, self._scenario))
-        for office in sorted(local_offices):
-            is_refused = dict(event.by_office).get(office) != "accepted"
-            self._count_answer(now, crossing, office, event.reason, is_refused=is_refused)
-
-    def _count_answer(
-        self, now: Micros, crossing: _Crossing, office: OfficeId, reason: str, *, is_refused: bool = False
-    ) -> None:
-        """Count an office's answer, and decide the step once all have answered. A `reason` means a refusal."""
-        if crossing.step not in self.steps:
-            self._drivers[crossing.step.ledger].count_foreign_answer(now, crossing.step.id, office, reason)
+    def _count_answer(self, now: Micros, step: Step, office: OfficeId, reason: str) -> None:
+        """Count an office's answer, which decides a recognition or move. A `reason` means a refusal."""
+        if isinstance(step.act, Extend):
+            self._drivers[step.ledger].count_foreign_answer(now, step.id, office, reason)
             return
-        if office in crossing.answers:
+        if step.id in self._decided_ids:
             return  # an office that restarts may execute a block again
 
-        crossing.answers[office] = "refused" if reason or is_refused else "accepted"
-        crossing.refusal_reason = crossing.refusal_reason or reason
-        if len(crossing.answers) < len(crossing.addressed_offices):
-            return
-
-        step = crossing.step
-        distinct_answers = set(crossing.answers.values())
-        outcome = distinct_answers.pop() if len(distinct_answers) == 1 else "partly"
-        reason = crossing.refusal_reason if outcome == "refused" else ""
-        if isinstance(step.act, Recognise | Move):
-            self._record(now, StepDecided(step.id, "refused" if reason else "committed", reason, ()))
-        else:
-            self._record(now, StepDecided(step.id, outcome, reason, tuple(sorted(crossing.answers.items()))))
+        self._decided_ids.add(step.id)
+        self._record(now, StepDecided(step.id, "refused" if reason else "committed", reason, ()))
         self._report_milestone(now, step.id, "accepted")
         self._report_milestone(now, step.id, "committed")
-
-
-def _list_addressed_offices(step: Step) -> frozenset[OfficeId]:
-    act = step.act
-    assert isinstance(act, Extend | Recognise | Move), act
-    if isinstance(act, Move):
-        return frozenset({act.to_office})
-    return frozenset(act.to if isinstance(act, Extend) else (act.at_office,))
