@@ -45,7 +45,7 @@ def _draw_optional(rng: RandomStream, keys: str) -> str:
     return f", {keys}" if rng.happens(1, 3) else ""
 
 
-_KEYS_IN_ANY_EDITION: Final[Mapping[str, Callable[[RandomStream], str]]] = {
+_DRAW_KEYS_BY_VERB: Final[Mapping[str, Callable[[RandomStream], str]]] = {
     "assign": lambda rng: _draw_parties(rng) + rng.choose(("", ", share: 1/10", ", share: 1/10", ", part_of: [42]")),
     "license": lambda rng: (
         _draw_parties(rng) + _draw_optional(rng, "exclusive: yes") + _draw_optional(rng, "sublicence: yes")
@@ -57,8 +57,6 @@ _KEYS_IN_ANY_EDITION: Final[Mapping[str, Callable[[RandomStream], str]]] = {
     "oppose": lambda _: "by: cat",
     "decide": lambda rng: f"upheld: {rng.choose(('no', 'no', 'yes'))}",
     "freeze": lambda _: "",
-}
-_KEYS_WITH_SHARED_RECORDS: Final[Mapping[str, Callable[[RandomStream], str]]] = {
     "challenge": lambda rng: f"by: cat, ground: {rng.choose(('invalidity', 'title', 'non-use'))}",
     "grant": lambda _: "",
     "refuse": lambda _: "part_of: [25]",
@@ -67,11 +65,10 @@ _KEYS_WITH_SHARED_RECORDS: Final[Mapping[str, Callable[[RandomStream], str]]] = 
     "pledge": lambda rng: f"from: {_draw_owner(rng)}, to: cat",
     "seize": lambda _: "by: cat",
     "insolvency": lambda rng: f"of: {_draw_owner(rng)}, administrator: cat",
+    "advertise": lambda _: "",
+    "restore": lambda _: "",
 }
-_KEYS_WITH_RESTORATION: Final[Mapping[str, Callable[[RandomStream], str]]] = dict.fromkeys(
-    ("advertise", "restore"), lambda _: ""
-)
-"""These three tables draw the YAML keys of each verb, other than its right and office."""
+"""Draws the YAML keys of each verb, other than its right and office."""
 
 _ENDED_BY: Final = {
     "freeze": ("unfreeze", ""),
@@ -106,24 +103,11 @@ class CrossLedgerStory:
     """
 
     def __init__(
-        self,
-        rng: RandomStream,
-        offices: Mapping[str, Sequence[str]],
-        neighbours: Mapping[str, Sequence[str]],
-        *,
-        shares_records: bool,
-        restores: bool = False,
+        self, rng: RandomStream, offices: Mapping[str, Sequence[str]], neighbours: Mapping[str, Sequence[str]]
     ) -> None:
         self._rng = rng
         self._offices = offices
         self._neighbours = neighbours
-        self._shares_records = shares_records
-        self._has_restoration = restores
-        self._draw_keys_by_verb = dict(_KEYS_IN_ANY_EDITION)
-        if shares_records:
-            self._draw_keys_by_verb.update(_KEYS_WITH_SHARED_RECORDS)
-        if restores:
-            self._draw_keys_by_verb.update(_KEYS_WITH_RESTORATION)
         self._ledger_by_office = {office: ledger for ledger, members in offices.items() for office in members}
         self.steps: list[str] = []
         self.crossing_step_ids: list[str] = []
@@ -143,13 +127,13 @@ class CrossLedgerStory:
         if kind == "patent":
             home = _PATENT_OFFICES.get(home, home)
 
-        may_be_imported = self._shares_records and number == 0 and when.startswith("at:")
+        may_be_imported = number == 0 and when.startswith("at:")
         if may_be_imported and rng.happens(1, 8):
             right = "EM-7"
             home = "EM"
             self.has_holdings = True
         else:
-            if self._shares_records and rng.happens(1, 10):
+            if rng.happens(1, 10):
                 kind += f", documents: [{_LONG_TEXTS}]"
             filing_id = self._add_step(when, "register", right, home, f"owner: ann, kind: {kind}")
             when = f"after: {filing_id}"
@@ -165,7 +149,7 @@ class CrossLedgerStory:
         offices = [home, abroad]
         territories = [home] if holder == abroad else [home, abroad]
         # Each story has few verbs, so that their acts interact (swarm testing).
-        sampled_verbs = rng.sample(tuple(self._draw_keys_by_verb), 3)
+        sampled_verbs = rng.sample(tuple(_DRAW_KEYS_BY_VERB), 3)
         verbs = ("assign", "license", "move", "extend", *sampled_verbs, "assign", "move")
 
         for due_ms in sorted(rng.between(*_DUE_MS) for _ in range(rng.between(3, 10))):
@@ -234,7 +218,7 @@ class CrossLedgerStory:
 
             if rng.happens(1, 3):
                 self.steps.append(f"at: {due_ms} ms, jump: {rng.choose(('4 months', '13 months', '25 months'))}")
-            if self._has_restoration and rng.happens(1, 4):
+            if rng.happens(1, 4):
                 self._add_restoration(due_ms, right, office, "16 months")
 
     def _add_restoration(self, due_ms: int, right: str, office: str, lapses_in: str) -> None:
@@ -285,7 +269,7 @@ class CrossLedgerStory:
     def _add_act(self, when: str, verb: str, right: str, office: str, territory: str) -> None:
         """Add an act, and perhaps its recognition or recordal in `territory`, or an act that ends it."""
         rng = self._rng
-        keys = self._draw_keys_by_verb[verb](rng)
+        keys = _DRAW_KEYS_BY_VERB[verb](rng)
         if verb == "license":
             keys += f", territory: [{territory}]"
         step_id = self._add_step(when, verb, right, office, keys)
@@ -294,11 +278,9 @@ class CrossLedgerStory:
             self.crossing_step_ids.append(f"show-{step_id}")
             self.steps.append(f"id: show-{step_id}, recognise: {{entry_of: {step_id}, at_office: {territory}}}")
         if verb == "assign" and rng.happens(1, 3):
-            stage_key = ", reaches: known" if self._shares_records else ""
-            self._add_step(f"after: {step_id}{stage_key}", "record", right, territory, "")
+            self._add_step(f"after: {step_id}, reaches: known", "record", right, territory, "")
 
-        can_be_ended = verb in _ENDED_BY and (self._shares_records or verb in {"freeze", "oppose"})
-        if can_be_ended and rng.happens(1, 2):
+        if verb in _ENDED_BY and rng.happens(1, 2):
             ending_verb, ending_keys = _ENDED_BY[verb]
             self._add_step(f"after: {step_id}", ending_verb, right, office, ending_keys)
 
