@@ -27,5 +27,5 @@ def censored(monkeypatch):
 def desk(request, secured, tmp_path, capsys, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "recipe.txt").write_text(TEXT, encoding="utf-8")
-    with open_network(tmp_path, getattr(request, "param", ("EM",)), law="2027-01", secured=secured) as network:
+    with open_network(tmp_path, getattr(request, "param", ("EM",)), secured=secured) as network:
         yield Desk(network, capsys)

@@ -27,8 +27,7 @@ expect:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("law", "is_followed"), [("2027-05", False), ("2027-06", True)])
-def test_an_office_reports_the_divisions_of_a_right(tmp_path, law, is_followed):
+def test_an_office_reports_the_divisions_of_a_right(tmp_path):
     filing = replace(mark(1), right="aurora-mark", nice_classes=(9, 30))
     sale = Assign("aurora-mark", "aurora", "borealis", 1, 1, (30,), ())
 
@@ -39,11 +38,11 @@ def test_an_office_reports_the_divisions_of_a_right(tmp_path, law, is_followed):
                 assert await client.read_filing(reference, wait_s=20)
             return await client.show_end(DAY)
 
-    scenario, problems = parse(f"{SCENARIO}law: {law}\n", "live")
+    scenario, problems = parse(SCENARIO, "live")
     assert scenario is not None, problems
     with running_broker(tmp_path / "network", NETWORK, ("EM",)) as broker:
         events = asyncio.run(run_office(NodeNetwork(tmp_path, broker, scenario)))
 
     owners = {event.right: event.owners[0][0] for event in events if isinstance(event, RegisterShown)}
     assert owners == {"aurora-mark": "aurora", "aurora-mark/2": "borealis"}
-    assert any(isinstance(event, HoldingsShown) for event in events) == is_followed
+    assert any(isinstance(event, HoldingsShown) for event in events)

@@ -41,7 +41,7 @@ async def test_an_erased_text_is_in_no_file_of_any_office_also_after_a_restore(t
     sites.mkdir()
     desk.mkdir()
     (desk / "recipe.txt").write_text(TEXT)
-    with open_network(sites, OFFICES, law="2027-01") as network:
+    with open_network(sites, OFFICES) as network:
 
         async def command(office, *words):
             code = await asyncio.to_thread(main, [*map(str, words), "--data", str(network.data(office))])
@@ -144,7 +144,7 @@ async def test_an_erased_text_is_in_no_file_of_any_office_also_after_a_restore(t
 @pytest.mark.asyncio
 async def test_an_idle_office_erases_by_its_own_clock_once_a_peer_has_confirmed_it(tmp_path):
     needle, long_ago = TEXT[:40].encode(), datetime.now(UTC).date() - timedelta(days=10)
-    with open_network(tmp_path, ("AU", "EM"), law="2027-01") as network:
+    with open_network(tmp_path, ("AU", "EM")) as network:
 
         async def deposit(caller, reference, days):
             request = deposit_request(Deposit("", "ann", "document"), (), TEXT, erase_after=Term(0, 0, days))

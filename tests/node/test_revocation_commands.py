@@ -91,7 +91,7 @@ def test_observers_do_not_replace_a_member_and_the_entered_change_renews_the_fil
 @pytest.mark.broad
 @pytest.mark.parametrize(
     ("law", "too_few", "enough"),
-    [("2027-05", ("AU", "JP", "KR"), ("AU", "RU")), ("2027-04", ("AU", "RU"), ("AU", "JP", "KR"))],
+    [("", ("AU", "JP", "KR"), ("AU", "RU")), ("2027-04", ("AU", "RU"), ("AU", "JP", "KR"))],
 )
 def test_the_file_counts_the_offices_that_its_edition_counts(tmp_path, law, too_few, enough):
     with open_with_observers(tmp_path, law=law) as network:

@@ -47,7 +47,7 @@ pytestmark = pytest.mark.asyncio
 
 @pytest.fixture
 def alone(tmp_path):
-    with open_network(tmp_path, ("EM",), law="2027-01") as network:
+    with open_network(tmp_path, ("EM",)) as network:
         yield network
 
 

@@ -15,7 +15,6 @@ from ipchain.office.messages import SubmissionRecord
 from ipchain.office.obligations import CLOSE_TIMER, CLOSE_TURN_US
 from ipchain.office.office import REVIEW_TIMER
 from ipchain.office.state import encode_request
-from tests.support.office import office_harness
 from tests.support.office.office_harness import (
     DAY,
     OFFICES,
@@ -27,7 +26,6 @@ from tests.support.office.office_harness import (
     extension,
     filing,
     of_kind,
-    read_law,
 )
 
 OUT = Motion("out", SuspendOffice(C), 20 * SECOND)
@@ -52,6 +50,10 @@ def told(effects, *kinds):
 
 def propose(harness, at=40, motion=OUT, by=A):
     return harness.decide(batch(harness.signed(by, 1, motion), at=at))
+
+
+def vote_for_out(harness):
+    return [harness.signed(office, 2 if office == A else 1, Ballot("out", "yes")) for office in OFFICES]
 
 
 def is_closing(entry):
@@ -83,9 +85,8 @@ def test_the_closing_is_submitted_when_the_time_is_over_and_looked_after():
     assert timers(effects) == [(TIMER, CLOSE_TURN_US)]
 
 
-def test_a_deployed_office_wakes_the_ledger_for_a_notice_also_after_a_restart(monkeypatch):
+def test_a_deployed_office_wakes_the_ledger_for_a_notice_also_after_a_restart():
     """Its ledger time counts from 1970, so a month from 31 January ends with February."""
-    monkeypatch.setattr(office_harness, "PROFILES", read_law("2027-05").profiles)
     noon = NO_DATES.find_start_of(date(2027, 1, 31)) + 12 * HOUR
     due_at = NO_DATES.find_start_of(date(2027, 3, 1))
     harness = OfficeHarness(me=B, constitution=Constitution(OFFICES, default=Rule(notice_us=MEAN_MONTH_US)))
@@ -149,7 +150,7 @@ def test_a_closing_that_came_too_early_is_followed_by_another():
 def test_a_vote_that_is_decided_needs_no_closing():
     harness = OfficeHarness()
     propose(harness)
-    harness.decide(batch(*(harness.signed(office, 2, Ballot("out", "yes")) for office in OFFICES)))
+    harness.decide(batch(*vote_for_out(harness)))
 
     assert harness.office.timeout(21 * SECOND, TIMER) == NOTHING
 
@@ -195,9 +196,9 @@ def test_after_a_crash_a_decided_vote_needs_nothing():
 
 def test_a_crash_in_the_middle_of_a_vote_loses_no_ballot():
     harness = OfficeHarness()
-    kept = records(propose(harness)) + records(harness.decide(batch(harness.signed(B, 2, Ballot("out", "yes")))))
+    kept = records(propose(harness)) + records(harness.decide(batch(harness.signed(B, 1, Ballot("out", "yes")))))
     harness.reopen(kept)
-    (decided,) = told(harness.decide(batch(harness.signed(C, 2, Ballot("out", "yes")))), MotionDecided)
+    (decided,) = told(harness.decide(batch(harness.signed(C, 1, Ballot("out", "yes")))), MotionDecided)
 
     assert decided.outcome == "adopted"
 
@@ -208,7 +209,7 @@ def test_a_crash_in_the_middle_of_a_vote_loses_no_ballot():
 def test_every_happening_is_an_event_after_the_entries_of_its_block():
     harness = OfficeHarness(me=B)
     opened = told(propose(harness), MotionOpened)
-    effects = harness.decide(batch(*(harness.signed(office, 2, Ballot("out", "yes")) for office in OFFICES)))
+    effects = harness.decide(batch(*vote_for_out(harness)))
     kinds = [type(one.event).__name__ for one in of_kind(effects, Observe)]
 
     assert opened == [
@@ -225,23 +226,26 @@ def test_every_happening_is_an_event_after_the_entries_of_its_block():
 # ---- suspended offices --------------------------------------------------------------------------
 
 
-def decide(harness, motion, first):
+def decide(harness, motion, first, ballot_number):
     return harness.decide(
         batch(
             harness.signed(A, first, motion),
-            *(harness.signed(office, first + 1, Ballot(motion.name, "yes")) for office in OFFICES),
+            *(
+                harness.signed(office, first + 1 if office == A else ballot_number, Ballot(motion.name, "yes"))
+                for office in OFFICES
+            ),
         )
     )
 
 
 def test_a_suspended_office_answers_an_extension_when_it_is_readmitted():
     harness = OfficeHarness(me=C, review_us=7)
-    decide(harness, OUT, 1)
+    decide(harness, OUT, 1, 1)
     harness.decide(batch(harness.signed(A, 3, filing())))
     ((timer, _),) = timers(harness.decide(batch(harness.signed(A, 4, extension(to=(C,))))), REVIEW_TIMER)
     assert harness.office.timeout(60, timer) == NOTHING
 
-    assert timers(decide(harness, Motion("back", ReadmitOffice(C)), 5), REVIEW_TIMER) == [(timer, 7)]
+    assert timers(decide(harness, Motion("back", ReadmitOffice(C)), 5, 2), REVIEW_TIMER) == [(timer, 7)]
     (answer,) = handed_in(harness.office.timeout(90, timer))
     assert answer.content.kind == "answer"
     assert harness.office.timeout(95, timer) == NOTHING
@@ -249,14 +253,14 @@ def test_a_suspended_office_answers_an_extension_when_it_is_readmitted():
 
 def test_who_is_readmitted_concerns_nobody_else():
     harness = OfficeHarness(me=B)
-    decide(harness, OUT, 1)
+    decide(harness, OUT, 1, 1)
 
-    assert timers(decide(harness, Motion("back", ReadmitOffice(C)), 3), REVIEW_TIMER) == []
+    assert timers(decide(harness, Motion("back", ReadmitOffice(C)), 3, 2), REVIEW_TIMER) == []
 
 
 def test_a_suspended_office_still_certifies():
     harness = OfficeHarness(me=C)
     harness.decide(batch(harness.signed(A, 1, filing())))
-    decide(harness, OUT, 2)
+    decide(harness, OUT, 2, 1)
 
     assert harness.office.certifier.certify("mark", DAY) is not None

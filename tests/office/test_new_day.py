@@ -127,10 +127,8 @@ def test_a_receipt_is_kept_until_its_limit_and_needs_no_note_till_then(dated_by,
     assert (reason(result), bool(notes(result))) == (why, bool(why))
 
 
-def test_nothing_is_noted_while_nothing_waits_or_under_an_older_law(tmp_path):
+def test_nothing_is_noted_while_nothing_waits(tmp_path):
     assert not notes(played(tmp_path, FIRST, "jump: 2026-07-14", CLAIM))
-    older = played(tmp_path, *claim(), more="dated_by: order\nlaw: 2027-01")
-    assert (reason(older), notes(older)) == ("", set())
 
 
 @pytest.mark.slow

@@ -326,13 +326,13 @@ def test_obligations_are_found_from_the_receipts_alone():
 
 
 def lived(harness):
-    """The durable records after ten blocks with own and foreign entries."""
+    """The durable records after ten own entries, of which seven are in a block with a foreign one."""
     kept = []
     for number in range(1, 11):
         mine = harness.office.submit(number, DAY, f"own-{number}", filing(f"own-{number}"))
         kept += records(mine)
         theirs = harness.signed(B, number, filing(f"b-{number}"))
-        if number % 3:
+        if number <= 7:
             kept += records(harness.decide(batch(submitted(mine), theirs)))
     return kept
 
@@ -355,7 +355,7 @@ def test_after_a_restart_unsettled_own_entries_are_told_again(harness):
     effects = harness.office.start(0)
     (relayed,) = of_kind(effects, Broadcast)
 
-    assert [entry.content.reference for entry in relayed.message.entries] == ["own-3", "own-6", "own-9"]
+    assert [entry.content.reference for entry in relayed.message.entries] == ["own-8", "own-9", "own-10"]
     assert harness.core.asked == [("start", 0), ("request", 0)]
 
 

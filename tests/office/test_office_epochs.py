@@ -19,12 +19,14 @@ IN_TWO = partial(int.__add__, 2)
 """Members decided in block h agree on block h + 2 first, as under protocols without a pipeline."""
 
 
-def adopted(harness, number, motion):
-    """A block in which A and B adopt this motion."""
+def adopted(harness, turn, motion):
+    """A block in which A and B adopt this motion, which is their first or second."""
     ballot = Ballot(motion.name, "yes")
     return harness.decide(
         batch(
-            harness.signed(A, number, motion), harness.signed(A, number + 1, ballot), harness.signed(B, number, ballot)
+            harness.signed(A, 2 * turn - 1, motion),
+            harness.signed(A, 2 * turn, ballot),
+            harness.signed(B, turn, ballot),
         )
     )
 
@@ -48,7 +50,7 @@ def test_a_core_is_asked_when_other_members_are_to_agree_and_only_then():
     assert harness.core.asked[-1] == ("request", 50)
 
     harness.core.asked.clear()
-    adopted(harness, 5, Motion("of-a-stranger", AdmitOffice("QY")))
+    adopted(harness, 2, Motion("of-a-stranger", AdmitOffice("QY")))
     assert harness.core.asked == [("timeout", 50, "core")]
 
 
@@ -56,7 +58,7 @@ def test_who_comes_back_sits_in_a_new_epoch():
     """Votes of the old epoch are another member's, although the office has the same name."""
     harness = OfficeHarness(next_epoch=IN_TWO)
     adopted(harness, 1, Motion("out", ExpelOffice(C)))
-    adopted(harness, 5, Motion("in", AdmitOffice(C)))
+    adopted(harness, 2, Motion("in", AdmitOffice(C)))
     roster = harness.core.context.roster
 
     assert sits(harness, 2, 3, 4) == [OFFICES, (A, B), OFFICES]
@@ -82,7 +84,7 @@ def test_a_protocol_without_epochs_keeps_its_first_members():
 
 def test_a_certificate_of_an_office_that_was_expelled_since_proves_nothing():
     harness = OfficeHarness(next_epoch=IN_TWO)
-    harness.decide(batch(harness.signed(A, 9, filing())))
+    harness.decide(batch(harness.signed(C, 1, filing())))
     certificate = issue_certificate(
         harness.office.decisions.chain.get_block(1), None, 0, harness.ideal.create_signer(C)
     )

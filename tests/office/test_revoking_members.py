@@ -12,6 +12,7 @@ from ipchain.identity.key_changes import to_signed_change
 from ipchain.identity.key_history import KeyRenewal
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys.changes import state_members
+from ipchain.rights.clauses import NEWEST_EDITION
 from tests.support.office import office_harness
 from tests.support.office.key_harness import KeyHarness, observed, revocation, rotation
 from tests.support.office.office_harness import DAY, OFFICES, A, B, C, filing, of_kind, read_law
@@ -42,7 +43,7 @@ class Ledger(KeyHarness):
 
 @pytest.fixture
 def under(monkeypatch):
-    def build(law="2027-05", **more):
+    def build(law=NEWEST_EDITION, **more):
         monkeypatch.setattr(office_harness, "PROFILES", read_law(law).profiles)
         return Ledger(**more)
 

@@ -1,5 +1,7 @@
 """Registers and council over one ledger: one root, one count of numbers, and who may not write."""
 
+from itertools import count
+
 import pytest
 
 from ipchain.foundation.names import SECOND
@@ -8,7 +10,7 @@ from ipchain.governance.council import Enacted, MotionClosed
 from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import Ballot, CloseVote, Motion, ReadmitOffice, SuspendOffice, Upgrade
 from ipchain.identity.keys import IdealSignatures
-from ipchain.ledger.transaction import SignedTransaction, Transaction, sign
+from ipchain.ledger.transaction import SEQUENCE_LENGTH, SignedTransaction, Transaction, sign
 from ipchain.office.history import DecidedBlocks
 from ipchain.office.state import MOTION_KIND, ReplicatedState, SharedExecutions, encode_request
 from ipchain.office.used_references import FIRST_RESERVED_NUMBER
@@ -265,13 +267,11 @@ def test_what_was_brought_about_is_told_in_its_order(ledger):
 def test_a_deployed_office_uses_a_reference_once_unless_the_law_is_the_first_edition(unique, second):
     ledger = Ledger()
     ledger.state = ReplicatedState(PROFILES, Constitution(OFFICES, default=Rule()), unique_references=unique)
-    first = ledger.entry(A, filing("one"), FIRST_RESERVED_NUMBER)
-    others = [
-        ledger.entry(*one)
-        for one in ((A, filing("two"), 2 * FIRST_RESERVED_NUMBER), (B, filing("three"), FIRST_RESERVED_NUMBER))
-    ]
+    numbers = count((FIRST_RESERVED_NUMBER // SEQUENCE_LENGTH + 1) * SEQUENCE_LENGTH + 1, SEQUENCE_LENGTH)
+    first = ledger.entry(A, filing("one"), next(numbers))
+    others = [ledger.entry(A, filing("two"), next(numbers)), ledger.entry(B, filing("three"), next(numbers))]
 
-    receipts, _ = ledger.block(first, *others, first, ledger.entry(A, OUT, 3 * FIRST_RESERVED_NUMBER))
+    receipts, _ = ledger.block(first, *others, first, ledger.entry(A, OUT, next(numbers)))
 
     assert [receipt.reason for receipt in receipts] == ["", second, "", "", second]
     assert receipts[3].outcome == "repeated"

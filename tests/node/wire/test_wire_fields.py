@@ -161,7 +161,7 @@ def test_no_number_of_any_message_reaches_64_bits():
 
 CERTIFICATES = {
     "commit": lambda signers, signatures: pbft.Decided(
-        129, SAMPLES["batch-given"].batch, pbft.CommitCertificate(3, 129, bytes(32), signers, signatures)
+        129, SAMPLES["batch-response"].batch, pbft.CommitCertificate(3, 129, bytes(32), signers, signatures)
     ),
     "prepared": lambda signers, signatures: pbft.ViewChange(
         4,

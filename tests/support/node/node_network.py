@@ -17,7 +17,8 @@ from ipchain.node.storage.errors import StorageStopped
 from ipchain.office.recovery.record_chain import StoreIdentity
 from ipchain.rights.actions import Register
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
-from ipchain.scenario.loader import parse
+from ipchain.scenario.files import ScenarioText
+from ipchain.scenario.loader import load_stored, parse
 from tests.support.node.forked_command import Forked
 
 NETWORK = "pacific"
@@ -41,7 +42,9 @@ steps:
   - id: first-mark
     register: {{right: aurora-mark, kind: trade-mark, at_office: {offices[0]}, owner: aurora}}
 """
-    scenario, problems = parse(text + (law and f"law: {law}\n") + more, "live")
+    if law:  # as the consortium file of an earlier release has it
+        return load_stored(ScenarioText("live", "live", f"{text}law: {law}\n{more}".encode()))
+    scenario, problems = parse(text + more, "live")
     assert scenario is not None, problems
     return scenario
 

@@ -15,7 +15,7 @@ TYPED_SALE = "assign " + " ".join(f"{key}={value}" for key, value in SALE.items(
 
 
 def test_a_named_sale_takes_effect_once(tmp_path):
-    with open_network(tmp_path, ("EM",), law="2027-05") as network:
+    with open_network(tmp_path, ("EM",)) as network:
         start(network)
         file(network, "EM", registration("mark"), DAY)
 

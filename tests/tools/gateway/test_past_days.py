@@ -18,7 +18,7 @@ MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
 
 @pytest.mark.slow
 def test_an_opposition_six_months_after_a_past_filing_is_late(tmp_path):
-    with open_network(tmp_path, ("EM",), law="2027-02") as network:
+    with open_network(tmp_path, ("EM",)) as network:
         start(network)
 
         filed = file(network, "EM", registration("mark-1"), "2026-03-02")
@@ -36,14 +36,14 @@ def test_an_opposition_six_months_after_a_past_filing_is_late(tmp_path):
 @pytest.mark.parametrize("model", MODELS)
 def test_a_sequence_of_past_days_is_honoured_at_every_office(tmp_path, model):
     days = dict(zip(OFFICES, ("2025-01-10", "2025-06-10", "2025-06-10", "2026-02-01"), strict=True))
-    with open_network(tmp_path, OFFICES, model, law="2027-02") as network:
+    with open_network(tmp_path, OFFICES, model) as network:
         start(network)
         counted = {office: file(network, office, registration(f"mark-{office}"), day) for office, day in days.items()}
     assert {office: reply["on"] for office, reply in counted.items()} == days
 
 
 @pytest.mark.broad
-@pytest.mark.parametrize("law", ["2026-12", "2027-01", "2027-02"])
+@pytest.mark.parametrize("law", ["2026-12", "2027-01", ""])
 def test_the_gateway_names_the_day_that_counted_also_after_a_restart(tmp_path, law):
     with open_network(tmp_path, ("US",), law=law) as network:
         network.start("US")
@@ -74,7 +74,7 @@ def test_an_office_that_notes_the_day_names_today(tmp_path):
             return await asyncio.to_thread(file, network, "EM", registration("mark-1"), "2020-03-02")
 
     before = datetime.now(UTC).date()
-    with open_network(tmp_path, ("EM",), law="2027-02") as network:
+    with open_network(tmp_path, ("EM",)) as network:
         reply = asyncio.run(file_in_the_past(network))
 
     assert before <= date.fromisoformat(reply["on"]) <= datetime.now(UTC).date()

@@ -19,7 +19,7 @@ def sell(seller, buyer, **scope):
 
 @pytest.mark.broad
 def test_every_reply_lists_the_written_divisions_also_after_a_restart(tmp_path):
-    with open_network(tmp_path, ("EM",), law="2027-06") as network:
+    with open_network(tmp_path, ("EM",)) as network:
         start(network)
         filed = file(network, "EM", f"{registration('nova')} nice_classes=9,25", DAY)
         divided = file(network, "EM", PARTIAL_SALE, DAY, "divided")
