@@ -6,8 +6,9 @@ A law is passed around as text: the name of an edition, with any corrections to 
 import asyncio
 from collections import Counter
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from datetime import UTC, datetime
-from typing import Annotated, Final, Literal
+from typing import Annotated, Final, Literal, NamedTuple
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.node_motions import VOTING_PERIOD_DAYS
@@ -30,7 +31,7 @@ from ipchain.node.control_client import ControlClient
 from ipchain.node.control_messages import LawMotion, LawStatus
 from ipchain.node.local_network.state import format_status_advice
 from ipchain.node.presence import format_data_option
-from ipchain.rights.clauses import EDITIONS
+from ipchain.rights.clauses import EDITIONS, NEWEST_EDITION, OLDER_EDITIONS, list_later_clauses
 from ipchain.scenario.data.law_editions import (
     InvalidLaw,
     UnknownEdition,
@@ -40,9 +41,34 @@ from ipchain.scenario.data.law_editions import (
     load_profiles_under,
     parse_corrections,
 )
+from ipchain.sentences.amounts import format_count
 from ipchain.sentences.visible_text import escape_controls
 
 _POLL_S: Final = 0.05
+
+
+class Corrections(NamedTuple):
+    """How many rules and legal facts the newest edition adds or corrects."""
+
+    rules: int = 0
+    facts: int = 0
+
+
+def count_corrections(edition: str, offices: Sequence[OfficeId]) -> Corrections:
+    """Count what a ledger of these offices lacks under this edition. Nothing, unless it is an older edition."""
+    if edition not in OLDER_EDITIONS:
+        return Corrections()
+    fact_count = 0
+    for office in offices:
+        with suppress(InvalidLaw):  # an office whose law came from its user's own file
+            fact_count += len(list(compare_laws(edition, NEWEST_EDITION, [office])))
+    return Corrections(len(list_later_clauses(edition)), fact_count)
+
+
+def describe_corrections(corrections: Corrections) -> str:
+    """Say how many corrections await a vote."""
+    counts = f"{format_count(corrections.rules, 'rule')}, {format_count(corrections.facts, 'fact')}"
+    return f"Corrections that await a vote: {counts if any(corrections) else 'none'}"
 
 
 def law(
@@ -88,8 +114,8 @@ def law(
 def _check_offices_support(law_text: str, status: LawStatus, offices: Sequence[OfficeId]) -> None:
     """Raise unless every office runs a version of ipchain that can apply the law.
 
-    The first release would ignore the decision, and no peer can make it stop. A member that is down must therefore be
-    checked too. An observer may be down, because it is admitted only once it follows the ledger.
+    One that cannot would stop when the law is adopted. A member that is down must therefore be checked too.
+    An observer may be down, because it is admitted only once it follows the ledger.
     """
     load_profiles_under(law_text, offices)
     for office in offices:
@@ -163,6 +189,8 @@ def _print_status(
 ) -> None:
     lines = [f"In force from block {status.since}: {_describe_law(status.law)}"]
     motion = status.motion
+    if get_edition(status.law) in OLDER_EDITIONS:
+        lines.append(describe_corrections(count_corrections(get_edition(status.law), offices)))
     if motion is not None:
         ballots = ", ".join(f"{office} {choice}" for office, choice in motion.ballots.items())
         lines.append(f"Proposal of {_describe_law(motion.law)}: {motion.status} ({ballots or 'no votes'})")
@@ -202,7 +230,7 @@ def _describe_changes(old_law: str, new_law: str, offices: Sequence[OfficeId], *
     if added_counts:
         counts = ", ".join(f"{office} {count}" for office, count in added_counts.items())
         lines.append(f"  New facts: {counts} (--new-facts lists them)")
-    if get_edition(old_law) != get_edition(new_law):
+    if list_later_clauses(get_edition(old_law)) != list_later_clauses(get_edition(new_law)):
         lines.append("  The rules change too: see docs/reference/editions.md")
     return lines
 

@@ -13,7 +13,7 @@ from cyclopts import Parameter
 from ipchain.cli.options import flag
 from ipchain.errors import ComputerError, UsageError
 from ipchain.foundation.names import OfficeId
-from ipchain.node.control_client import ControlClient, Listener, OfficeGone, RequestRefused, connect
+from ipchain.node.control_client import ControlClient, Listener, OfficeGone, OfficeOutdated, RequestRefused, connect
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.freshness import MAX_AGE_S, NotCurrent
 from ipchain.node.presence import is_present
@@ -107,6 +107,8 @@ async def check_office(
         status = await client.standing()
     if status.office != OfficeId(office):
         raise UsageError(f"the office in {data_folder} is {status.office}, not {office}")
+    if status.is_outdated:
+        raise OfficeOutdated
     if require_current and not status.freshness.is_current:
         raise NotCurrent(office, status.freshness)
     return status

@@ -6,10 +6,13 @@ from msgspec.structs import replace
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.local_network.health import check_health, find_observers
 from ipchain.node.status_page import describe_health_problem
+from ipchain.version import VERSION
+
+OFFICES = ("AU", "EM", "RU")
 
 
 def status(office, height=7, leader="AU", **other):
-    said = {"role": "follower", "hears": True, "may_vote": True} | other
+    said = {"role": "follower", "hears": True, "may_vote": True, "version": VERSION, "members": OFFICES} | other
     return NodeStatus(
         call=1, at=0, office=office, round=1, leader=leader, height=height, head="", waiting=0, found="normal", **said
     )  # fmt: skip
@@ -21,10 +24,12 @@ def status(office, height=7, leader="AU", **other):
         (status("RU", height=0), "height 7"),
         (status("RU", leader=None), "no leader"),
         (status("RU", hears=False), "not connected"),
+        (status("RU", version="0.7.0"), "first upgrade every office to 0.8.0"),
+        (status("RU", version=None), "first upgrade every office to 0.8.0"),
     ],
 )
 def test_an_office_that_stays_ill_is_not_called_well(ill, problem):
-    _, problems = check_health(lambda: {"AU": status("AU"), "EM": None, "RU": ill}, timeout_s=0)
+    _, problems = check_health(lambda: {"AU": status("AU", version="0.8.0"), "EM": None, "RU": ill}, timeout_s=0)
 
     assert problem in problems.pop("RU")
     assert problems == {"AU": ""}
@@ -44,15 +49,14 @@ def test_an_office_that_catches_up_or_finds_its_leader_is_well(monkeypatch):
 
 
 def test_the_members_are_those_of_the_longest_ledger_and_nobody_waits_for_an_observer():
-    offices = ("AU", "EM", "RU")
     statuses = {
         "AU": status("AU", height=9, members=("AU", "EM")),
-        "EM": status("EM", height=9),  # an older release
-        "RU": status("RU", leader=None, members=offices),
+        "EM": status("EM", height=9, members=("AU", "EM")),
+        "RU": status("RU", leader=None),
     }
 
-    assert find_observers(offices, statuses) == {"RU"}
-    assert find_observers(offices, {"EM": statuses["EM"], "RU": None}) == set()
+    assert find_observers(OFFICES, statuses) == {"RU"}
+    assert find_observers(OFFICES, {"RU": None}) == set()
     assert check_health(iter([statuses]).__next__, timeout_s=600)[1]["RU"]
 
 
