@@ -222,7 +222,7 @@ findings:
     decide: "How should absent offices count?"
     compares:
       absence counts as a no: [governance.constitution.default.quota_of]
-      a quorum: [governance.constitution.default.present]
+      a quorum: [governance.constitution.default.participation_quorum]
     figure:
       kind: bars
       title: "Motions lapsed, if {quota} must agree"
@@ -253,7 +253,7 @@ findings:
         vary: {leader: all, protocol: all}
         values:
           with_quorum: {is: 10 %, ask: {metric: deadlock_rate}, mean: true, between: [5 %, 15 %]}
-          quorum: {is: 1/2, story: governance.constitution.default.present}
+          quorum: {is: 1/2, story: governance.constitution.default.participation_quorum}
       - run: a-third-stays-away
         set: [variants.governance.two-thirds-cast.quota=100 %]
         where: {governance: two-thirds-cast}
@@ -278,7 +278,7 @@ findings:
         values:
           with_a_quorum: {is: lapsed, ask: {decision: suspend-qx}}
       - run: one-ballot
-        set: [governance.present=0]
+        set: [governance.participation_quorum=0]
         vary: {leader: all, protocol: all}
         values:
           lone: {is: 1, ask: {decision: suspend-qx}, pick: said.motion-adopted.count}

@@ -26,7 +26,7 @@ class QuorumOutOfRange(QuotaOutOfRange):
     """A quorum outside the range from 0 to 1."""
 
     def __init__(self, quorum: Fraction) -> None:
-        GovernanceError.__init__(self, f"the quorum 'present' is {quorum}, and it must be from 0 to 1")
+        GovernanceError.__init__(self, f"the participation quorum is {quorum}, and it must be from 0 to 1")
         self.quota = quorum
 
 

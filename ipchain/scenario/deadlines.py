@@ -157,8 +157,8 @@ class StepMoments:
 
     def _list_deadlines_of(self, motion: str) -> set[Micros]:
         proposal = self._proposals[motion]
-        if proposal.open_for_us:
-            return self._list_period_ends(motion, {proposal.open_for_us})
+        if proposal.voting_period_us:
+            return self._list_period_ends(motion, {proposal.voting_period_us})
         kind = KIND_OF[type(proposal.content)]
         periods_us = self._list_rule_values(kind, "period_us", motion)
         periods_us |= self._list_rule_values(kind, "min_period_us", motion) - {0}

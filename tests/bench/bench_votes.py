@@ -13,7 +13,7 @@ ipchain: 1
 title: A vote that runs to its deadline
 offices: [AU, JP, CN, EM]
 consensus: {model}
-governance: {{open_for: {period}}}
+governance: {{voting_period: {period}}}
 steps:
   - {{id: motion, at: 2026-03-02 10:00, propose: {{at_office: EM, decision: expel-office, office: CN}}}}
   - vote: {{proposal: motion, ballots: {{EM: yes}}}}

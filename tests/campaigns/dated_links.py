@@ -103,7 +103,7 @@ EPISODES = (
         "move: {right: sol, at_office: JP, to_office: MT}",
     ),
     (
-        "id: motion, propose: {at_office: EM, decision: upgrade, version: '2', open_for: 9 min}",
+        "id: motion, propose: {at_office: EM, decision: upgrade, version: '2', voting_period: 9 min}",
         "vote: {proposal: motion, ballots: {EM: yes, MT: yes}}",
         "recognise: {decision_of: motion, at_office: JP}",
     ),

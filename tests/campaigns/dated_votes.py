@@ -32,7 +32,7 @@ MOTIONS = (
     "expel-office, office: CN",
     "suspend-office, office: JP",
     "upgrade, version: schema 2",
-    "change-rules, becomes: {quota: 100 %, open_for: 1300 s}",
+    "change-rules, becomes: {quota: 100 %, voting_period: 1300 s}",
 )
 RULES = ("quota: 2/3", "quota_of: cast", "veto: [JP]", "model: rotating-chair, turn: 1 h")
 
@@ -74,7 +74,7 @@ def draw_story(number):
         motion = f"motion{index}"
         earlier, later = sorted(start + free_ticks.pop() * TICK for _ in range(2))
         proposed_at = start if index == 0 else rng.choice((None, earlier))
-        own_period = f", open_for: {format_seconds(TICK + PERIOD_OFFSET)}" if rng.random() < 0.25 else ""
+        own_period = f", voting_period: {format_seconds(TICK + PERIOD_OFFSET)}" if rng.random() < 0.25 else ""
         steps.append((proposed_at, f"id: {motion}, propose: {{at_office: EM, decision: {decision}{own_period}}}"))
 
         voters = rng.sample(MEMBERS, len(MEMBERS))
@@ -91,7 +91,7 @@ def draw_story(number):
         kind = rng.choice(("crash: EM", "partition: {isolate: EM}", "partition: [[AU, JP], [CN, EM, GB]]"))
         faults.append((fault_start, fault_start + rng.randint(1, 2) * TICK + 2 * OUTAGE_OFFSET, kind))
 
-    governance = f"{{{rng.choice(RULES)}, open_for: {format_seconds(period)}}}"
+    governance = f"{{{rng.choice(RULES)}, voting_period: {format_seconds(period)}}}"
     end = start + 3 * period + 16 * TICK
     return Story(number, MODELS[number % len(MODELS)], governance, steps, faults, end)
 

@@ -44,7 +44,7 @@ duration: {motions + 25} s
 offices: 7
 consensus: {{model: hub, block_interval: 500 ms}}
 network: {{profile: lan}}
-governance: {{{governance}, open_for: 10 s}}
+governance: {{{governance}, voting_period: 10 s}}
 motions: {{rate: 1 / s, model: evenly-spaced}}
 voters: {voters}
 {more}"""

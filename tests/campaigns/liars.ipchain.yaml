@@ -15,7 +15,7 @@ load:
 steps:
   - {id: filing, at: 5 s, register: {right: chair, kind: design, at_office: QM, owner: ann}}
   - {id: sale, at: 22 s, assign: {right: chair, at_office: QM, from: ann, to: bob}}
-  - {id: suspend, at: 24 s, propose: {at_office: QM, decision: suspend-office, office: QX, open_for: 30 s}}
+  - {id: suspend, at: 24 s, propose: {at_office: QM, decision: suspend-office, office: QX, voting_period: 30 s}}
   - {id: ballots, vote: {proposal: suspend, ballots: {QM: yes, QN: yes, QP: yes, QX: no}}}
 faults:
   - {id: lie, at: 20 s, for: 40 s, byzantine: {office: QX, behaviour: equivocate}}

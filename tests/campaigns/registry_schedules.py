@@ -52,7 +52,7 @@ ledgers:
   west:
     offices: [{west}]
     consensus: {models[1]}
-    governance: {{model: weighted, quota: 1/2, weights: {{EM: 5, EE: 2, LT: 1, GB: 1}}, open_for: 60 s}}
+    governance: {{model: weighted, quota: 1/2, weights: {{EM: 5, EE: 2, LT: 1, GB: 1}}, voting_period: 60 s}}
   east: {{offices: [{east}], consensus: {models[2]}}}
 links:
   - {{id: to-west, between: [ids, west]}}

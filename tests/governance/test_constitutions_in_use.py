@@ -42,7 +42,9 @@ def drawn(seed):
     )
     quota, present = Fraction(chance.randint(1, 6), 6), Fraction(chance.randint(0, 4), 4)
     veto = tuple(chance.sample(members, chance.choice((0, 0, 1))))
-    return Electorate(members, chambers, Rule(quota, chance.choice(("all", "cast")), veto=veto, present=present))
+    return Electorate(
+        members, chambers, Rule(quota, chance.choice(("all", "cast")), veto=veto, participation_quorum=present)
+    )
 
 
 def all_ballots(offices):
@@ -58,7 +60,7 @@ def test_counts_and_figures_agree_with_trying_every_way_to_vote(seed):
     ends = [(cast, tally.decide_outcome(electorate, cast)) for cast in all_ballots(offices)]
     for cast, outcome in ends:
         assert ballot_count.count_result(electorate, cast) == outcome
-        assert outcome != "adopted" or len(cast) >= electorate.rule.present * len(offices)
+        assert outcome != "adopted" or len(cast) >= electorate.rule.participation_quorum * len(offices)
     for cast, outcome in ends[:: 1 + len(ends) // 30]:
         later = {end for more, end in ends if cast.items() <= more.items()}
         assert tally.find_certain_outcome(electorate, cast) == (outcome if len(later) == 1 else None)
@@ -84,7 +86,7 @@ def test_motions_lapse_as_the_binomial_formula_says(tmp_path):
 offices: 10
 consensus: {model: hub, block_interval: 500 ms}
 network: {profile: lan}
-governance: {quota: 2/3, quota_of: cast, present: 1/2, open_for: 5 s}
+governance: {quota: 2/3, quota_of: cast, present: 1/2, voting_period: 5 s}
 motions: {rate: 2 / s, model: evenly-spaced, from: 3 s, until: 203 s}
 voters: {turnout: 60 %, support: 80 %, delay: 100 ms}
 """
@@ -105,7 +107,7 @@ def test_the_recount_finds_offices_that_forget_the_quorum(monkeypatch):
 
 AMENDED = """duration: 2 min
 offices: [EM, IT, PL, LT]
-governance: {quota_of: cast, present: 3/4, open_for: 20 s, decisions: {upgrade: {present: 0}}}
+governance: {quota_of: cast, present: 3/4, voting_period: 20 s, decisions: {upgrade: {present: 0}}}
 steps:
   - {id: change, propose: {at_office: EM, decision: change-rules, becomes: BECOMES}}
   - {vote: {proposal: change, ballots: {EM: yes, IT: yes, PL: yes, LT: yes}}}
@@ -136,7 +138,7 @@ def test_a_change_without_a_quorum_has_its_released_bytes():
 
 
 def test_a_follower_asks_for_its_own_quorum():
-    rule = Rule(quota_of="cast", present=Fraction(1, 2))
+    rule = Rule(quota_of="cast", participation_quorum=Fraction(1, 2))
     assert count_offices_needed("own-quota", rule, 7, cast=3) > 7
     assert count_offices_needed("own-quota", rule, 7, cast=4) == 3
 
@@ -144,7 +146,7 @@ def test_a_follower_asks_for_its_own_quorum():
 LINKED = """duration: 1 min
 offices: [EM, IT, PL, LT, EE, MT, LV, FR]
 ledgers:
-  north: {offices: [EM, IT, PL, LT, EE], governance: {quota: 3/5, open_for: 20 s, present: NORTH}}
+  north: {offices: [EM, IT, PL, LT, EE], governance: {quota: 3/5, voting_period: 20 s, present: NORTH}}
   south: {offices: [MT, LV, FR], governance: SOUTH}
 links: [{between: [north, south], follows: {south: [suspend-office]}}]
 steps:
@@ -194,14 +196,14 @@ def test_a_doubtful_quorum_gets_its_remedy(rule, code, named):
 def test_the_search_for_causes_tries_the_quorum(tmp_path):
     result = ipchain.run(written(tmp_path, AMENDED.replace("BECOMES", "{quota: 3/4}")))
     causes = result.ask("decision", "later", why=True).but_for
-    assert [one.value for one in causes if one.change == "governance.present=0"] == ["adopted"]
+    assert [one.value for one in causes if one.change == "governance.participation_quorum=0"] == ["adopted"]
 
 
 @pytest.mark.slow
 def test_one_ballot_that_decides_is_counted_as_one(tmp_path):
     text = """duration: 1 min
 offices: [EM, IT, PL, LT, EE, MT, LV]
-governance: {quota: 2/3, quota_of: cast, open_for: 30 s}
+governance: {quota: 2/3, quota_of: cast, voting_period: 30 s}
 steps:
   - {id: m, propose: {at_office: MT, decision: suspend-office, office: EM}}
   - {vote: {proposal: m, ballots: {MT: yes}}}
@@ -217,11 +219,11 @@ expect:
 def test_steps_with_the_same_time_get_no_forecast_that_rests_on_their_order(tmp_path):
     text = """duration: 3 min
 offices: [EM, IT, PL, LT]
-governance: {quota: 50 %, open_for: 30 s}
+governance: {quota: 50 %, voting_period: 30 s}
 steps:
   - {id: m, at: 3 s, propose: {at_office: EM, decision: expel-office, office: LT}}
   - {id: n, at: 3 s, propose: {at_office: LT, decision: expel-office, office: EM}}
-  - {id: o, at: 3 s, propose: {at_office: IT, decision: suspend-office, office: PL, open_for: 2 s}}
+  - {id: o, at: 3 s, propose: {at_office: IT, decision: suspend-office, office: PL, voting_period: 2 s}}
   - {at: 8 s, vote: {proposal: m, ballots: {EM: yes, IT: yes}}}
   - {at: 8 s, vote: {proposal: n, ballots: {LT: yes, PL: yes}}}
 """

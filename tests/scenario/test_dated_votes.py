@@ -32,7 +32,7 @@ def list_outcomes(text):
 
 
 def get_periods(text):
-    return [step.act.open_for_us for step in load(text).steps if step.verb == "propose"]
+    return [step.act.voting_period_us for step in load(text).steps if step.verb == "propose"]
 
 
 def list_deadlines(text):
@@ -55,7 +55,7 @@ def list_deadlines(text):
     ],
 )
 def test_months_count_on_the_calendar_from_the_day_of_the_proposal(day, period, days):
-    text = write(f"id: motion, at: {day} 10:00, {UPGRADE[:-1]}, open_for: {period}}}")
+    text = write(f"id: motion, at: {day} 10:00, {UPGRADE[:-1]}, voting_period: {period}}}")
 
     assert list_deadlines(text) == [(days + 1) * DAY]
     assert get_periods(text + "\nlaw: 2027-04") == [days * DAY]
@@ -63,7 +63,7 @@ def test_months_count_on_the_calendar_from_the_day_of_the_proposal(day, period, 
 
 
 def test_the_months_of_a_rule_count_from_the_day_on_which_an_earlier_vote_ends():
-    rules = "{open_for: 1 month, decisions: {expel-office: {open_for: 2 months}}}"
+    rules = "{voting_period: 1 month, decisions: {expel-office: {voting_period: 2 months}}}"
     expulsion = "propose: {at_office: EM, decision: expel-office, office: DE}"
     text = write(MOTION, ONE_YES, expulsion, governance=rules)
 
@@ -80,20 +80,20 @@ def test_without_a_stated_period_a_motion_stays_open_through_its_last_ballot():
 
 
 def test_a_ballot_that_waits_for_another_vote_keeps_its_motion_open():
-    other = "id: other, propose: {at_office: EM, decision: expel-office, office: DE, open_for: 30 days}"
+    other = "id: other, propose: {at_office: EM, decision: expel-office, office: DE, voting_period: 30 days}"
     text = write(MOTION, other, ONE_YES.replace("motion", "other"), ALL_YES)
 
     assert get_periods(text) == [30 * DAY + 14 * HOUR + 2 * MINUTE, 30 * DAY]
 
 
-@pytest.mark.parametrize("rules", ["{open_for: 2 min}", "{decisions: {upgrade: {open_for: 2 min}}}"])
+@pytest.mark.parametrize("rules", ["{voting_period: 2 min}", "{decisions: {upgrade: {voting_period: 2 min}}}"])
 def test_a_stated_period_is_kept_even_if_it_equals_the_default(rules):
     assert get_periods(write(MOTION, f"at: 2026-03-20, {ALL_YES}", governance=rules)) == [0]
 
 
 @pytest.mark.parametrize("period", ["30 days", "3 months"])
 def test_a_long_vote_without_dates_is_refused_with_advice_to_write_dates(period):
-    error = find_error(write(f"id: motion, {UPGRADE}", governance=f"{{open_for: {period}}}"))
+    error = find_error(write(f"id: motion, {UPGRADE}", governance=f"{{voting_period: {period}}}"))
 
     assert error.code == "E604"
     assert "dates" in error.note
@@ -103,13 +103,13 @@ def test_a_long_vote_without_dates_is_refused_with_advice_to_write_dates(period)
     ("period", "code"), [("1 month 3 days", "E305"), ("1.5 months", "E305"), ("200 years", "E302")]
 )
 def test_an_impossible_period_is_refused(period, code):
-    assert find_error(write(MOTION, governance=f"{{open_for: {period}}}")).code == code
+    assert find_error(write(MOTION, governance=f"{{voting_period: {period}}}")).code == code
 
 
 def write_chain(periods):
     steps = []
     for index, days in enumerate(periods):
-        steps.append(f"id: m{index}, {UPGRADE[:-1]}, open_for: {days} days}}")
+        steps.append(f"id: m{index}, {UPGRADE[:-1]}, voting_period: {days} days}}")
         steps.append(ONE_YES.replace("motion", f"m{index}"))
     return write(MOTION, *steps)
 
@@ -136,7 +136,7 @@ def test_a_chain_of_votes_with_too_many_possible_deadlines_is_refused():
     ],
 )
 def test_the_answer_names_the_day_of_the_decision(period, day, english, chinese):
-    text = write(MOTION, f"at: {day} 10:00, {ALL_YES}", governance=f"{{open_for: {period}}}")
+    text = write(MOTION, f"at: {day} 10:00, {ALL_YES}", governance=f"{{voting_period: {period}}}")
     answer = ipchain.run(ipchain.load_text(text)).answer.questions[0].answer
 
     assert english in answer.en
@@ -156,7 +156,7 @@ def test_the_period_of_an_outdated_office_s_motion_begins_with_its_upgrade():
     second = "id: second, at: 2026-04-01, propose: {at_office: DE, decision: expel-office, office: JP}"
     vote = f"id: vote, {ONE_YES.replace('motion', 'second')}"
     upgrade = "at: 2026-07-01, upgrade: {office: DE, version: schema 2}"
-    text = write(MOTION, ALL_YES, second, vote, upgrade, governance="{open_for: 10 days}")
+    text = write(MOTION, ALL_YES, second, vote, upgrade, governance="{voting_period: 10 days}")
 
     assert list_outcomes(text)["vote"] == "lapsed 2026-07-12"
 
@@ -173,7 +173,7 @@ def test_an_office_that_is_admitted_at_the_deadline_files_on_that_day(model):
         f"id: late, at: 2026-06-10, {ONE_YES.replace('EM: yes', 'GB: no')}",
         offices="[EM, GB, JP, FR, DE]",
         consensus=f"{{model: {model}, members: [EM, GB, JP, FR]}}",
-        governance="{open_for: 3 months, quota_of: cast}",
+        governance="{voting_period: 3 months, quota_of: cast}",
         expect="[{decision: {proposal: motion, is: adopted}}, {power: {veto_players: none}}]",
     )
 
@@ -198,7 +198,7 @@ def test_an_office_that_is_admitted_at_the_deadline_files_on_that_day(model):
     ],
 )
 def test_a_period_counts_from_the_day_on_which_the_motion_reaches_the_ledger(fault, day):
-    text = write(MOTION, f"id: vote, {ONE_YES}", governance="{open_for: 30 days}", faults=f"[{{{fault}}}]")
+    text = write(MOTION, f"id: vote, {ONE_YES}", governance="{voting_period: 30 days}", faults=f"[{{{fault}}}]")
 
     assert list_outcomes(text)["vote"] == f"lapsed {day}"
 
@@ -206,7 +206,7 @@ def test_a_period_counts_from_the_day_on_which_the_motion_reaches_the_ledger(fau
 @pytest.mark.slow
 def test_a_deadline_without_a_quorum_is_still_the_day_of_the_decision():
     fault = "[{at: 2026-03-30, until: 2026-04-05, crash: [EM, GB, JP]}]"
-    text = write(MOTION, f"id: vote, {ONE_YES}", governance="{open_for: 30 days}", faults=fault)
+    text = write(MOTION, f"id: vote, {ONE_YES}", governance="{voting_period: 30 days}", faults=fault)
 
     assert list_outcomes(text)["vote"] == "lapsed 2026-04-05"
     assert "lapsed on 1 April" in ipchain.run(ipchain.load_text(text)).answer.questions[0].answer.en
@@ -214,7 +214,7 @@ def test_a_deadline_without_a_quorum_is_still_the_day_of_the_decision():
 
 @pytest.mark.slow
 def test_a_changed_rule_gives_later_motions_its_period():
-    proposal = "propose: {at_office: EM, decision: change-rules, becomes: {open_for: 1 month}}"
+    proposal = "propose: {at_office: EM, decision: change-rules, becomes: {voting_period: 1 month}}"
     change = f"id: change, at: 2026-02-02 10:00, {proposal}"
     text = write(change, ALL_YES.replace("motion", "change"), MOTION, f"id: vote, {ONE_YES}")
 
@@ -233,7 +233,7 @@ def test_the_chair_rotates_in_the_days_between_dates(day, outcome):
 
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("rules", ["{quota: 2/3}", "{open_for: 3 months}"])
+@pytest.mark.parametrize("rules", ["{quota: 2/3}", "{voting_period: 3 months}"])
 def test_the_resolved_file_gives_the_same_trace(rules):
     scenario = load(write(MOTION, f"at: 2026-03-20, {ONE_YES}", FILING, governance=rules))
     resolved = load(dump_resolved_yaml(scenario))
@@ -246,7 +246,7 @@ def test_the_resolved_file_gives_the_same_trace(rules):
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_a_vote_of_three_months_takes_at_most_twice_the_events_of_three_minutes(model):
     minutes, months = (
-        run(load(write(MOTION, ONE_YES, consensus=model, governance=f"{{open_for: {period}}}")), seed=1)
+        run(load(write(MOTION, ONE_YES, consensus=model, governance=f"{{voting_period: {period}}}")), seed=1)
         for period in ("3 min", "3 months")
     )
 
@@ -261,7 +261,7 @@ def test_a_stored_run_reports_the_true_days(options, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     expect = "[{decision: {proposal: motion, is: lapsed}}]"
     (tmp_path / "vote.ipchain.yaml").write_text(
-        write(MOTION, ONE_YES, governance="{open_for: 3 months}", expect=expect)
+        write(MOTION, ONE_YES, governance="{voting_period: 3 months}", expect=expect)
     )
 
     assert main(["run", "vote.ipchain.yaml", *options]) == 0
@@ -285,7 +285,7 @@ def test_the_decision_time_includes_the_days_between_dates():
 
 @pytest.mark.slow
 def test_the_workbench_shows_a_vote_of_thirty_days():
-    text = write(MOTION, f"at: 2026-03-20, {ALL_YES}", governance="{open_for: 30 days}")
+    text = write(MOTION, f"at: 2026-03-20, {ALL_YES}", governance="{voting_period: 30 days}")
 
     assert "adopted on 20 March 2026" in str(Workbench().play("vote", text, {}).answer)
 

@@ -87,8 +87,8 @@ class TestModels:
 
     def test_a_rule_for_a_kind_of_decision_changes_only_what_it_says(self):
         read = constitution(
-            "{quota: 1/2, more_than: yes, quota_of: cast, veto: [EM], open_for: 1 min, "
-            "decisions: {upgrade: {quota: 3/4, more_than: no}, change-rules: {veto: none, open_for: 5 min}}}"
+            "{quota: 1/2, more_than: yes, quota_of: cast, veto: [EM], voting_period: 1 min, "
+            "decisions: {upgrade: {quota: 3/4, more_than: no}, change-rules: {veto: none, voting_period: 5 min}}}"
         )
         half = Rule(Fraction(1, 2), "cast", more_than=True, veto=("EM",), period_us=MINUTE)
         assert read.default == half
@@ -109,7 +109,7 @@ class TestMotions:
             ("decision: upgrade, version: 2.0", Upgrade("2.0")),
             ("decision: change-rules, becomes: {quota: 3/4}", AmendRule("", quota=(3, 4))),
             (
-                "decision: change-rules, rule: upgrade, becomes: {more_than: yes, veto: [RU], open_for: 1 min}",
+                "decision: change-rules, rule: upgrade, becomes: {more_than: yes, veto: [RU], voting_period: 1 min}",
                 AmendRule("upgrade", more_than=True, veto=("RU",), period_us=MINUTE),
             ),
         ],
@@ -130,7 +130,7 @@ class TestMotions:
         assert changed == AmendRule("upgrade", quota_of="cast")
 
     def test_the_voting_period_of_one_motion_is_its_own(self):
-        assert motion("decision: suspend-office, office: AU, open_for: 30 s").open_for_us == 30 * SECOND
+        assert motion("decision: suspend-office, office: AU, voting_period: 30 s").voting_period_us == 30 * SECOND
 
     def test_ballots_keep_the_order_of_the_file(self):
         read = valid_scenario(
@@ -189,7 +189,7 @@ CASES = [
     ("E302", "governance: {quota: ⟦0 %⟧}", "the quota must be above 0"),
     ("E302", "governance: {decisions: {upgrade: {quota: ⟦0 %⟧}}}", "the quota must be above 0"),
     ("E302", "governance: {model: two-chamber, chambers: {a: {quota: ⟦0 %⟧}, b: {}}}", "the quota must be above 0"),
-    ("E302", "governance: {open_for: ⟦0 s⟧}", "the voting period must be above 0"),
+    ("E302", "governance: {voting_period: ⟦0 s⟧}", "the voting period must be above 0"),
     ("E302", "governance: {model: rotating-chair, turn: ⟦0 s⟧}", "the length of a turn must be above 0"),
     ("E306", "governance: {quota: ⟦120 %⟧}", "more than the whole"),
     ("E301", "governance: {model: weighted, weights: {EM: ⟦-1⟧, RU: 1}}", "is not a whole number"),
@@ -227,7 +227,7 @@ CASES = [
     ("E209", proposing("decision: upgrade, version: a, ⟦office⟧: AU"), "'office' says nothing about 'upgrade'"),
     ("E205", proposing("decision: ⟦dismiss-office⟧, office: AU"), "is not a decision"),
     ("E302", proposing("decision: change-rules, becomes: {quota: ⟦0 %⟧}"), "the quota must be above 0"),
-    ("E302", proposing("decision: suspend-office, office: AU, open_for: ⟦0 s⟧"), "the voting period must be above 0"),
+    ("E302", proposing("decision: suspend-office, office: AU, voting_period: ⟦0 s⟧"), "voting period must be above 0"),
     ("E401", proposing("decision: suspend-office, office: ⟦JP⟧"), "JP takes no part"),
     ("E401", proposing("decision: admit-office, office: ⟦ZZ⟧"), "there is no office code 'ZZ'"),
     ("E401", proposing("decision: change-rules, becomes: {veto: [⟦JP⟧]}"), "JP takes no part"),
@@ -343,10 +343,10 @@ def test_who_says_what_an_abstention_weighs_needs_no_advice(said):
     ("governance", "own", "seconds"),
     [
         ("one-office-one-vote", "", 120),
-        ("{open_for: 20 s}", "", 20),
-        ("{open_for: 20 s, decisions: {upgrade: {open_for: 50 s}}}", "", 50),
-        ("{decisions: {upgrade: {open_for: 50 s}}}", "", 120),
-        ("{open_for: 20 s}", ", open_for: 5 min", 300),
+        ("{voting_period: 20 s}", "", 20),
+        ("{voting_period: 20 s, decisions: {upgrade: {voting_period: 50 s}}}", "", 50),
+        ("{decisions: {upgrade: {voting_period: 50 s}}}", "", 120),
+        ("{voting_period: 20 s}", ", voting_period: 5 min", 300),
     ],
 )
 def test_a_run_without_a_duration_sees_the_end_of_its_votes(governance, own, seconds):
@@ -370,14 +370,15 @@ def test_what_people_call_it_is_answered_with_the_word(piece, meant):
 
 GOVERNANCE = [
     "weighted-by-office",
-    "{model: weighted, quota: 3/7, quota_of: cast, weights: {EM: 1, AU: 2}, veto: [EM], open_for: 90 s}",
+    "{model: weighted, quota: 3/7, quota_of: cast, weights: {EM: 1, AU: 2}, veto: [EM], voting_period: 90 s}",
     "{model: two-chamber, weights: {EM: 5, AU: 2}, more_than: yes, quota: 1/2}",
     "{model: two-chamber, chambers: {a: {quota: 55 %}, b: {quota: 2/3, more_than: yes, weights: {EM: 3, RU: 2}}}}",
     "{model: two-chamber, chambers: {a: {quota: 55 %}, b: {weights: {EM: 3, RU: 2}}}, quota: 3/4}",
     "{model: lead-office, lead: RU, veto: [AU]}",
     "{model: lead-office, lead: RU, alone: no, quota: 1/2}",
     "{model: rotating-chair, order: [AU, EM], turn: 90 s, decisions: {upgrade: {veto: [RU], quota_of: cast}}}",
-    "{decisions: {upgrade: {quota: 100 %}, change-rules: {veto: [RU], open_for: 5 min}, revoke-entry: {quota: 1/7}}}",
+    "{decisions: {upgrade: {quota: 100 %}, change-rules: {veto: [RU], voting_period: 5 min}, "
+    "revoke-entry: {quota: 1/7}}}",
 ]  # fmt: skip
 
 
@@ -391,14 +392,15 @@ def test_a_constitution_written_out_is_the_same_constitution(stated):
     read, problems = parse(text, "resolved")
     assert [one.code for one in problems] == (["W650"] if "1/7" in stated else [])
     assert read.governance == first.governance
-    assert "open_for" in text
+    assert "voting_period" in text
 
 
 def test_motions_and_ballots_written_out_are_the_same():
     steps = [
         "{id: a, propose: {at_office: EM, decision: change-weight, office: AU, weight: 3}}",
         "{id: b, propose: {at_office: RU, decision: change-rules, rule: upgrade, becomes: {veto: [RU], quota: 3/7}}}",
-        "{id: c, propose: {at_office: RU, decision: change-rules, becomes: {open_for: 5 min}, open_for: 30 s}}",
+        "{id: c, propose: {at_office: RU, decision: change-rules, becomes: {voting_period: 5 min}, "
+        "voting_period: 30 s}}",
         "{id: d, propose: {at_office: RU, decision: upgrade, version: '2.0: new'}}",
         "{id: e, propose: {at_office: RU, decision: readmit-office, office: EM}}",
         "{id: f, vote: {proposal: a, ballots: {RU: yes, EM: abstain}}}",

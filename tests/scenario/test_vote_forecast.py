@@ -65,7 +65,7 @@ def test_the_same_ballots_come_out_as_the_constitution_counts_them(governance, s
     ("governance", "said"),
     [
         (
-            "{open_for: 1 min}",
+            "{voting_period: 1 min}",
             (
                 "They decide by one office, one vote: 5 of 7 votes are needed; votes can be cast for 1 min.",
                 "Nobody can block alone, it takes 3 offices; it takes 5 offices to decide.",

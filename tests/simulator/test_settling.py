@@ -34,7 +34,7 @@ def build_scenario(more="", load=""):
         ("faults: [{at: 49 s, for: 1 s, crash: QN}]\n", "", 0),
         ("faults: [{at: 90 s, for: 1 s, crash: QN}]\n", "", 9),
         ("faults: [{chaos: {count: 2, between: [60 s, 100 s]}}]\n", "", 6),
-        ("motions: {rate: 1 / min, until: 60 s}\ngovernance: {open_for: 20 s}\n", "", 0),
+        ("motions: {rate: 1 / min, until: 60 s}\ngovernance: {voting_period: 20 s}\n", "", 0),
     ],
 )
 def test_the_warm_up_is_a_tenth_of_the_undisturbed_load(more, load, warm_up_s):

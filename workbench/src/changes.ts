@@ -38,7 +38,7 @@ const INITIAL_RECORDAL_TIME = "14 days";
 const MODEL_KEYS = ["protocol", "model", "decision"];
 /** In place of a group, these stand for its quota, not for its model. */
 const NAMED_RULES = ["majority", "two-thirds", "three-quarters", "unanimity"];
-const PERIOD_KEYS = ["open_for", "min_voting_period", "notice_period"];
+const PERIOD_KEYS = ["voting_period", "min_voting_period", "notice_period"];
 
 /** Write the value of one slot, or remove it if `value` is undefined. */
 export function writeSlot(story: Story, path: Path, value: Value | undefined, base = story.text): void {

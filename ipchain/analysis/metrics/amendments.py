@@ -57,5 +57,5 @@ def _parse_rule(values: dict[str, str]) -> Rule:
         more_than=values["quota"].startswith(">"),
         quota_of=cast("QuotaBase", values["quota_of"]),
         veto=tuple(map(OfficeId, values["veto"].split())),
-        present=Fraction(values["present"]),
+        participation_quorum=Fraction(values["participation_quorum"]),
     )

@@ -145,8 +145,8 @@ def _list_setting_changes(question: Question, scenario: Scenario) -> Iterator[st
     if any(map(has_byzantine_faults, split_by_ledger(scenario))):
         yield "consensus.protocol=pbft"
 
-    if question.proposal and scenario.governance.constitution.default.present:
-        yield "governance.present=0"
+    if question.proposal and scenario.governance.constitution.default.participation_quorum:
+        yield "governance.participation_quorum=0"
     if question.proposal and scenario.governance.model != _EQUAL_VOTES:
         yield f"governance.model={_EQUAL_VOTES}"
     elif question.proposal:

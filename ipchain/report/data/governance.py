@@ -271,7 +271,7 @@ def _convert_rule(decision: str, rule: Rule) -> RuleData:
         more_than=rule.more_than,
         veto=rule.veto,
         period_us=rule.period_us,
-        quorum=_to_share(rule.present),
+        quorum=_to_share(rule.participation_quorum),
         min_period_us=rule.min_period_us,
     )
 

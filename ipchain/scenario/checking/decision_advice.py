@@ -70,19 +70,19 @@ def iter_motion_blocks(top: ParsedMapping, scenario: Scenario) -> Iterator[tuple
 def _is_shortened(poll: Poll, calendar: LedgerCalendar) -> bool:
     """Return whether the proposer's period ends before the rule's, and no minimum says that it may."""
     rule = poll.electorate.rule
-    if rule.min_period_us or not poll.motion.open_for_us:
+    if rule.min_period_us or not poll.motion.voting_period_us:
         return False
     return poll.closes_at < calendar.find_period_end(poll.opened_at, rule.period_us)
 
 
 def _warn_of_shortened_period(poll: Poll, motion_blocks: Mapping[str, ParsedMapping], report: ProblemReport) -> None:
     rule = poll.electorate.rule
-    own_period = format_voting_period(poll.motion.open_for_us)
+    own_period = format_voting_period(poll.motion.voting_period_us)
     message = f"{poll.proposer} shortens the voting period from {format_voting_period(rule.period_us)} to {own_period}"
     advice = (
         "An office that votes later loses its ballot and its veto. 'min_voting_period' under governance sets a limit."
     )
-    report.add("W655", motion_blocks[poll.motion.name].locate_key("open_for"), message, "", advice)
+    report.add("W655", motion_blocks[poll.motion.name].locate_key("voting_period"), message, "", advice)
 
 
 def _list_chambers_without_votes(office: OfficeId, amendments: Sequence[Amended]) -> list[str]:

@@ -331,7 +331,7 @@ class _Forecaster:
         rule = record.constitution.rule_for(KIND_OF[type(act.content)])
         rule_period_us = max(rule.period_us, rule.min_period_us)
         self.schedule.rule_periods_us[motion] = rule_period_us
-        self.schedule.deadlines_us[motion] = record.find_period_end(due_us, act.open_for_us or rule_period_us)
+        self.schedule.deadlines_us[motion] = record.find_period_end(due_us, act.voting_period_us or rule_period_us)
 
     def _enter_block(self, due_us: Micros, step: Step, acts: tuple[tuple[OfficeId, GovernanceAct], ...]) -> bool:
         """Enter the acts as one block, and return whether any of them was accepted."""

@@ -92,7 +92,7 @@ class MotionStatistics:
             if deciding_index < len(ballots):
                 decided_after_us, _, _ = ballots[deciding_index]
             else:
-                decided_after_us = self._needs.voters.open_for_us
+                decided_after_us = self._needs.voters.voting_period_us
             times_us.append(decided_after_us)
         return Fraction(sorted(times_us)[(MOTION_COUNT - 1) // 2])
 
@@ -109,7 +109,7 @@ class MotionStatistics:
                 office=office,
                 number=motion_number,
                 proposer=office,
-                open_for_us=voters.open_for_us,
+                voting_period_us=voters.voting_period_us,
                 turnout=voters.turnout,
                 delay_us=voters.delay_us,
                 support=voters.support,
@@ -120,7 +120,7 @@ class MotionStatistics:
                 random=RandomStream(self._needs.seed, f"voter:{LOAD_MOTION_PREFIX}{motion_number}:{office}"),
             )
             vote = drawn_vote(context)
-            if vote and vote.delay_us < voters.open_for_us:
+            if vote and vote.delay_us < voters.voting_period_us:
                 yield vote.delay_us, office, "yes" if vote.choice == "yes" else "no"
 
     def _list_weighted_ballots(self, electorate: Electorate) -> list[tuple[float, Ballots]]:
@@ -142,7 +142,7 @@ class MotionStatistics:
         # The probability that k of n members vote within the voting period, as `turnout[n][k]`.
         timely_draws = bisect_left(
             range(TABLE_UNIT),
-            voters.open_for_us,
+            voters.voting_period_us,
             key=lambda draw: voters.delay_us * compute_exponential_quantile(draw) // TABLE_UNIT,
         )
         turnout = _tabulate_binomials(member_count, voters.turnout * Fraction(timely_draws, TABLE_UNIT))
@@ -202,4 +202,6 @@ def _keep_entitled(electorate: Electorate, ballots: Ballots) -> Ballots:
 
 def _decide(electorate: Electorate, ballots: Ballots) -> str:
     """Tally the ballots. Those of offices without a vote can distort only a quorum, so only then are they removed."""
-    return decide_outcome(electorate, _keep_entitled(electorate, ballots) if electorate.rule.present else ballots)
+    return decide_outcome(
+        electorate, _keep_entitled(electorate, ballots) if electorate.rule.participation_quorum else ballots
+    )

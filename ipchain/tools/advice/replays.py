@@ -140,7 +140,7 @@ def build_constitution_replay(needs: Needs, name: str, need: PowerNeed | VotingN
     title = _describe_failure(needs, name, need.name)
 
     if isinstance(need, VotingNeed):
-        simulated_us = needs.get_int(need.name) * VOTING_PERIOD_US // needs.voters.open_for_us
+        simulated_us = needs.get_int(need.name) * VOTING_PERIOD_US // needs.voters.voting_period_us
         at_most = format_exact_share(bound) if isinstance(bound, Fraction) else format_duration(simulated_us)
         check = {"id": check_id, "limit": {**(split_metric_name(need.metric) or {}), "at_most": at_most}}
         keys = build_trial_keys(needs, Trial(name, "", "votes")) | {"expect": [check]}
@@ -158,7 +158,7 @@ def build_constitution_replay(needs: Needs, name: str, need: PowerNeed | VotingN
 def build_failing_motion_replay(needs: Needs, name: str, ballots: Ballots, share: Fraction) -> str:
     """Build the replay of one motion that a majority of members supports, but that the rule does not adopt."""
     keys = build_constitution_scenario(needs, name)
-    keys["governance"]["open_for"] = format_duration(VOTING_PERIOD_US)
+    keys["governance"]["voting_period"] = format_duration(VOTING_PERIOD_US)
     steps: list[ScenarioKeys] = [
         {
             "id": "motion",

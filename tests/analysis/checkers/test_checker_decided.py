@@ -32,8 +32,8 @@ def step_decided(at, outcome="committed", reason="", name="out"):
     return (at * SECOND, StepDecided(name, outcome, reason))
 
 
-def verdict(*records, expectation=None, end=END, why="completed", open_for=0):
-    checker = DecisionChecker(expectation or wanted(), open_for)
+def verdict(*records, expectation=None, end=END, why="completed", voting_period=0):
+    checker = DecisionChecker(expectation or wanted(), voting_period)
     watch(checker, [*records, ended(end // SECOND, why)])
     return checker.evaluate(end)
 
@@ -121,8 +121,8 @@ def test_a_vote_that_the_run_does_not_see_the_end_of_is_not_tested():
 
 
 def test_a_motion_that_no_office_took_in_is_judged_by_how_long_its_vote_lasts():
-    assert verdict(proposed(), open_for=10 * MINUTE).finding is UNTESTED
-    assert verdict(proposed(), open_for=9 * MINUTE).finding is BROKEN
+    assert verdict(proposed(), voting_period=10 * MINUTE).finding is UNTESTED
+    assert verdict(proposed(), voting_period=9 * MINUTE).finding is BROKEN
 
 
 def test_what_was_never_proposed_or_was_cut_short_is_not_tested():

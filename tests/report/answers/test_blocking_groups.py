@@ -23,7 +23,7 @@ def draw_electorate(rng):
         more_than=rng.random() < 0.5,
         quota_of=rng.choice(("all", "cast")),
         veto=rng.choice(((), (), (), ("JP",))),
-        present=rng.choice((Fraction(0), Fraction(4, 5), Fraction(1))),
+        participation_quorum=rng.choice((Fraction(0), Fraction(4, 5), Fraction(1))),
     )
     return Electorate(OFFICES, chambers, rule)
 

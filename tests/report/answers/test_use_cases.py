@@ -88,7 +88,7 @@ MALTA_AT_ONCE = {
 }
 ONE_DECIDES = {
     "consensus": {"model": "raft", "members": ["QM", "QN", "QP", "QX"]},
-    "governance": {"model": "lead-office", "lead": "QM", "open_for": "30 s"},
+    "governance": {"model": "lead-office", "lead": "QM", "voting_period": "30 s"},
     "steps": [  # only the first try: a lead office has no quota to amend
         {"id": "first-try", "at": "10 s", "propose": {"at_office": "QM", "decision": "admit-office", "office": "QR"}},
         {"vote": {"proposal": "first-try", "ballots": {"QM": "yes", "QN": "yes", "QP": "yes", "QX": "no"}}},

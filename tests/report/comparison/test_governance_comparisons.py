@@ -165,8 +165,12 @@ def test_a_motion_near_a_change_of_chair_needs_all_seeds(time, seed_count):
         ("governance: {rule: majority}\nsweep: {governance.quota: [1/2, 2/3]}", "governance.quota", "governance.quota"),
         ("sweep: {governance: {threshold: [1/2, 2/3]}}", "governance.quota", "governance.threshold"),
         ("governance: {rule: [majority, unanimity]}", "governance.quota", "governance.rule"),
-        ("compare: {axes: {governance.open_for: [1 s, 2 s]}}", "governance.open_for", "governance.open_for"),
-        ("sweep: {governance.voting_period: [1 s, 2 s]}", "governance.open_for", "governance.voting_period"),
+        (
+            "compare: {axes: {governance.voting_period: [1 s, 2 s]}}",
+            "governance.voting_period",
+            "governance.voting_period",
+        ),
+        ("sweep: {governance.voting_period: [1 s, 2 s]}", "governance.voting_period", "governance.voting_period"),
     ],
 )
 def test_a_setting_is_spelt_as_the_file_varies_it(text, path, spelling):

@@ -45,7 +45,7 @@ steps:
     certify: {right: qqright, at_office: EM}
   - id: qqmotion
     at: 60 s
-    propose: {at_office: EM, decision: upgrade, version: qqversion, open_for: 40 s}
+    propose: {at_office: EM, decision: upgrade, version: qqversion, voting_period: 40 s}
   - id: qqvote
     vote: {proposal: qqmotion, ballots: {EM: yes, GB: yes}}
 load:

@@ -21,7 +21,9 @@ duration: 20 s
 consensus: pbft
 offices: [EM, GB, AU, JP]
 """
-MOTION = "steps: [{id: motion, at: 2 s, propose: {at_office: EM, decision: upgrade, version: v2, open_for: 10 s}}]\n"
+MOTION = (
+    "steps: [{id: motion, at: 2 s, propose: {at_office: EM, decision: upgrade, version: v2, voting_period: 10 s}}]\n"
+)
 POWER_CHECK = "expect: [{id: no-veto, power: {min_to_block: 2}}]\n"
 VOTING = {"governance", "power"}
 

@@ -108,7 +108,7 @@ def test_a_second_ballot_is_not_shown_as_cast():
 
 @pytest.mark.broad
 def test_late_ballots_are_not_shown_as_cast():
-    motion = SUSPENSION.replace("office: US", "office: US, open_for: 5 s")
+    motion = SUSPENSION.replace("office: US", "office: US, voting_period: 5 s")
     text = find_step_row(play(motion, vote("EM: yes, GB: yes, JP: yes", "at: 20 s,")), "ballots").en
     proposal = wording("caption.motion", purpose=wording("caption.suspend", office="USPTO"))
     caption = wording("caption.vote-without-ballots", proposal=proposal)

@@ -39,7 +39,7 @@ def extend(name, at, to):
 
 def decide(decision, at):
     return (
-        f"id: {decision}, at: {at}, propose: {{at_office: EM, decision: {decision}, office: JP, open_for: 5 s}}",
+        f"id: {decision}, at: {at}, propose: {{at_office: EM, decision: {decision}, office: JP, voting_period: 5 s}}",
         f"vote: {{proposal: {decision}, ballots: {{EM: yes, KR: yes, US: yes}}}}",
     )
 

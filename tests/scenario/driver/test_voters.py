@@ -17,7 +17,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
 from tests.campaigns.lapsed_motions import LAPSES, interval, lapsed, played
 
-HEAD = "ipchain: 1\ntitle: T\nduration: 40 s\noffices: [EM, KE, DE]\ngovernance: {open_for: 10 s}\n"
+HEAD = "ipchain: 1\ntitle: T\nduration: 40 s\noffices: [EM, KE, DE]\ngovernance: {voting_period: 10 s}\n"
 MOTIONS = "motions: {rate: 1 / s, model: evenly-spaced}\n"
 BLOCS = "{support: 100 %, blocs: {south: {offices: [QR, QS], support: 50 %}}, offices: {QM: {abstain: 100 %}}}"
 

@@ -94,7 +94,7 @@ steps:
       at_office: QM
       decision: suspend-office
       office: QX
-      open_for: 2 min
+      voting_period: 2 min
 
   - id: ballots
     say: The offices vote; the ballots are the same in every run

@@ -152,7 +152,7 @@ def test_a_link_with_heartbeats_sleeps_only_after_a_silence_that_is_too_long(unt
 
 @pytest.mark.broad
 def test_votes_of_both_ledgers_reopen_a_link_that_slept():
-    reopening = "decision: upgrade, reopens: bridge, open_for: 30 days"
+    reopening = "decision: upgrade, reopens: bridge, voting_period: 30 days"
     extended = EXTENDED.replace("{id: extend,", "{id: extend, at: 2026-08-20,")
     votes = (*vote("west", "2026-07-27", reopening, "EM", "MT"), *vote("east", "2026-07-29", reopening, "JP", "KR"))
 

@@ -26,7 +26,7 @@ def draw_story(seed):
     settings = (
         f"consensus: {rng.choice(('hub', 'hub', 'raft', 'pbft'))}",
         f"dated_by: {rng.choice(('order', 'receipt'))}",
-        rng.choice(("", "governance: {open_for: 30 s}", "governance: {quota_of: cast}")),
+        rng.choice(("", "governance: {voting_period: 30 s}", "governance: {quota_of: cast}")),
     )
     head = f"ipchain: 1\ntitle: Story\noffices: [{', '.join(OFFICES)}, FR]\nparties: [{', '.join(PARTIES)}]"
     return "\n".join((head, *settings, "steps:", *(f"  - {line}" for line in lines), ""))

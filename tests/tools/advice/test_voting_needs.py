@@ -138,7 +138,7 @@ def test_motions_counted_without_a_ledger_end_as_in_a_run(name):
         VotingRuleEvaluator(needs),
         {need: run.figure(NEEDS_TABLE[need].metric) for need in ("lapsed", "losing")},
     )
-    played["time_to_decide"] = run.figure("decision_time.median") * needs.voters.open_for_us / VOTING_PERIOD_US
+    played["time_to_decide"] = run.figure("decision_time.median") * needs.voters.voting_period_us / VOTING_PERIOD_US
 
     assert {need: rules.get_metric(name, need) for need in played} == pytest.approx(played, rel=0.03)
 

@@ -12,6 +12,6 @@ compare:
   metrics: [decision_time]
 measure: {bootstrap: 100}
 steps:
-  - {id: motion, at: 1 s, propose: {at_office: EM, decision: suspend-office, office: SG, open_for: 5 s}}
+  - {id: motion, at: 1 s, propose: {at_office: EM, decision: suspend-office, office: SG, voting_period: 5 s}}
   - vote: {proposal: motion, ballots: {EM: yes, JP: yes, SG: no}}
 ask: [{decision: motion}, {outcome: motion}]

@@ -161,7 +161,7 @@ class FollowedDecisionsGuarantee:
 
         rule = self._rules[receiver].get_rule(kind)
         votes_cast = yes_votes + ballots.count("no")
-        if votes_cast < rule.present * member_count:
+        if votes_cast < rule.participation_quorum * member_count:
             return False
         share = Fraction(yes_votes, member_count if rule.quota_of == "all" else votes_cast)
         return share > rule.quota if rule.more_than else share >= rule.quota

@@ -28,13 +28,22 @@ class DecisionChecker:
     """Watches one motion, which is named after the step that proposes it."""
 
     __slots__ = (
-        "_check", "_clock", "_closes_at", "_decided", "_expectation", "_is_in_window", "_open_for_us", "_refused",
-        "_timeline", "_window", "id",
+        "_check",
+        "_clock",
+        "_closes_at",
+        "_decided",
+        "_expectation",
+        "_is_in_window",
+        "_refused",
+        "_timeline",
+        "_voting_period_us",
+        "_window",
+        "id",
     )  # fmt: skip
     watches: Final[tuple[type[Event], ...]] = (*Timeline.watches, MotionOpened, MotionDecided)
 
-    def __init__(self, expectation: Expectation, open_for_us: Micros = 0, clock: RunClock = CONTINUOUS) -> None:
-        """Take `open_for_us` as the voting period if no office accepts the motion before the run ends."""
+    def __init__(self, expectation: Expectation, voting_period_us: Micros = 0, clock: RunClock = CONTINUOUS) -> None:
+        """Take `voting_period_us` as the voting period if no office accepts the motion before the run ends."""
         assert isinstance(expectation.check, Decision)
         self.id = expectation.id
         self._expectation = expectation
@@ -44,7 +53,7 @@ class DecisionChecker:
         self._decided: TimedEvent | None = None
         self._refused: TimedEvent | None = None
         self._is_in_window = True
-        self._open_for_us = open_for_us
+        self._voting_period_us = voting_period_us
         self._clock = clock
         self._closes_at: Micros | None = None
         """The deadline, in ledger time."""
@@ -87,7 +96,7 @@ class DecisionChecker:
         within = self._expectation.within_us
         deadline = None if within is None else start + within
         if self._decided is None:
-            closes_at = self._closes_at or self._clock.to_ledger_time(due_at) + self._open_for_us
+            closes_at = self._closes_at or self._clock.to_ledger_time(due_at) + self._voting_period_us
             return self._evaluate_undecided(end, deadline, closes_at)
 
         decided_at, decision = self._decided

@@ -28,7 +28,7 @@ class Rule(Struct, frozen=True):
     more_than: bool
     veto: tuple[OfficeId, ...]
     period_us: Micros
-    present: Fraction = Fraction(0)
+    participation_quorum: Fraction = Fraction(0)
     min_period_us: Micros = 0
     notice_us: Micros = 0
 
@@ -73,7 +73,7 @@ def count_result(electorate: Electorate, ballots: Ballots) -> str:
     rule = electorate.rule
     if any(ballots.get(office) == "no" for office in rule.veto):
         return "rejected"
-    if rule.present and len(ballots) < rule.present * len(count_votes_by_voter(electorate)):
+    if rule.participation_quorum and len(ballots) < rule.participation_quorum * len(count_votes_by_voter(electorate)):
         return "lapsed"
 
     chamber_results = [evaluate_chamber(electorate, chamber, ballots) for chamber in electorate.chambers]

@@ -210,16 +210,16 @@ class BallotRecount:
         return {"withdrawal-impossible": self._constitution.amend(departure) is None}
 
     def _assess_motion(self, motion: Motion, at: Micros) -> dict[str, bool]:
-        if not 0 <= motion.open_for_us <= MAX_PERIOD_US:
+        if not 0 <= motion.voting_period_us <= MAX_PERIOD_US:
             return {"period-impossible": True}
         if defect := find_content_defect(self._constitution, motion.content):
             return {defect: True}
 
         causes: dict[str, bool] = {}
-        if motion.open_for_us:
+        if motion.voting_period_us:
             rule = self._constitution.get_rule(KIND_OF[type(motion.content)])
             earliest_close = find_period_end(self._calendar, at, rule.min_period_us)
-            causes["period-too-short"] = find_period_end(self._calendar, at, motion.open_for_us) < earliest_close
+            causes["period-too-short"] = find_period_end(self._calendar, at, motion.voting_period_us) < earliest_close
         if isinstance(motion, DatedMotion):
             causes["date-impossible"] = not (self._calendar.has_dates(at) and is_ordinal(motion.in_force_on))
         return causes
@@ -278,7 +278,7 @@ class BallotRecount:
         turn_start = self._rotation.find_index(at) * self._rotation.turn_us if self._rotation else 0
         electorate = self._constitution.build_electorate(kind, turn_start)
         self._omissions.note_motion(motion.name, motion.content, self._constitution.members)
-        periods = (motion.open_for_us or electorate.rule.period_us, electorate.rule.min_period_us)
+        periods = (motion.voting_period_us or electorate.rule.period_us, electorate.rule.min_period_us)
         closes_at = max(find_period_end(self._calendar, at, period_us) for period_us in periods)
         open_motion = self._motions[motion.name] = OpenMotion(motion.content, electorate, closes_at)
         if isinstance(motion, DatedMotion):

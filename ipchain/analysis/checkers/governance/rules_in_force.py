@@ -183,8 +183,8 @@ class RulesInForce(Struct, frozen=True):
     def _replace_rule(self, change: ChangeRules) -> "RulesInForce | None":
         """Replace a whole rule. No other rule follows it."""
         quota = _read_share((change.quota_numerator, change.quota_denominator))
-        present = _read_share(change.present) if isinstance(change, ChangeRulesWithQuorum) else Fraction(0)
-        rule = Rule(quota, change.quota_of, change.more_than, change.veto, change.period_us, present)
+        quorum = _read_share(change.participation_quorum) if isinstance(change, ChangeRulesWithQuorum) else Fraction(0)
+        rule = Rule(quota, change.quota_of, change.more_than, change.veto, change.period_us, quorum)
         return self._set_rule(change.decision, rule, _ALL_KEYS)
 
     def _amend_rule(self, amendment: AmendRule) -> "RulesInForce | None":
@@ -217,7 +217,7 @@ def _read_changes(amendment: AmendRule) -> dict[str, Any]:
     """Read the values that an amendment names. A new quota is "at least", unless `more_than` stands beside it."""
     fields = {name.removeprefix("new_"): value for name, value in asdict(amendment).items()}
     changes = {key: value for key, value in fields.items() if key in _ALL_KEYS and value is not None}
-    for key in changes.keys() & {"quota", "present"}:
+    for key in changes.keys() & {"quota", "participation_quorum"}:
         changes[key] = _read_share(changes[key])
     return {"more_than": False, **changes} if "quota" in changes else changes
 
@@ -229,7 +229,7 @@ def _read_share(ratio: tuple[int, int]) -> Fraction:
 
 
 def _is_valid(rule: Rule) -> bool:
-    has_valid_shares = rule.quota > 0 and 0 <= rule.present <= 1 and rule.quota_of in {"all", "cast"}
+    has_valid_shares = rule.quota > 0 and 0 <= rule.participation_quorum <= 1 and rule.quota_of in {"all", "cast"}
     has_valid_periods = rule.period_us > 0 and rule.min_period_us >= 0 and rule.notice_us >= 0
     return has_valid_shares and has_valid_periods and len(set(rule.veto)) == len(rule.veto)
 

@@ -138,7 +138,7 @@ class VotingAssumptions(Struct, frozen=True):
     turnout: Fraction = Fraction(4, 5)
     support: Fraction = Fraction(4, 5)
     delay_us: Micros = 2 * DAY
-    open_for_us: Micros = 14 * DAY
+    voting_period_us: Micros = 14 * DAY
 
 
 class Needs(Struct, frozen=True, kw_only=True):

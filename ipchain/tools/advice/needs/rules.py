@@ -158,7 +158,7 @@ def _build_founding_constitution(needs: Needs, name: str) -> Constitution:
     quota_of: Literal["cast", "all"] = "cast" if voting.is_quota_of_votes_cast else "all"
     must_exceed_quota = voting.quota == MAJORITY
     return Constitution(
-        needs.members, model, Rule(voting.quota, quota_of, must_exceed_quota, present=voting.quorum_share)
+        needs.members, model, Rule(voting.quota, quota_of, must_exceed_quota, participation_quorum=voting.quorum_share)
     )
 
 
@@ -199,7 +199,7 @@ def build_governance_keys(needs: Needs, name: str) -> ScenarioKeys:
         keys["more_than"] = "yes"
     if rule.quota_of == "cast":
         keys["quota_of"] = "cast"
-    if rule.present:
-        keys["present"] = format_exact_share(rule.present)
+    if rule.participation_quorum:
+        keys["participation_quorum"] = format_exact_share(rule.participation_quorum)
     keys["veto"] = list(rule.veto)
     return {key: value for key, value in keys.items() if value}
