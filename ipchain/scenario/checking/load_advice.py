@@ -33,7 +33,7 @@ def warn_of_refused_load(top: ParsedMapping, scenario: Scenario, report: Problem
 
 def _list_filing_offices(scenario: Scenario, load: Load) -> list[OfficeId]:
     """List the offices that receive the load's filings. Empty for a plugin, which may choose its own acts."""
-    if scenario.plugin(load.model) is not None:
+    if scenario.plugin(load.arrivals) is not None:
         return []
     if scenario.is_lone:
         return [scenario.offices[0].code]

@@ -159,7 +159,7 @@ def _count_entries(scenario: Scenario) -> int:
 
 def _count_filings(scenario: Scenario, load: Load) -> Fraction:
     """Count the filings of an evenly spaced load. Estimate those of a random one as if it lasted the whole storm."""
-    duration_us = load.until_us - load.from_us if load.model == "evenly-spaced" else scenario.duration_us
+    duration_us = load.until_us - load.from_us if load.arrivals == "evenly-spaced" else scenario.duration_us
     return load.rate * duration_us / SECOND
 
 
