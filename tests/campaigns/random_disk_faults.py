@@ -43,7 +43,7 @@ def drawn(model, seed):
         if chance.happens(1, 2):
             crash = Crash((office,), chance.choose((None, *get_args(CrashBoundary))))
             faults.append(_fault("crash", crash, begins + 1, ends - 1, number))
-    kinds = chance.sample(("slow", "lose", "duplicate", "reorder"), chance.between(0, 2))
+    kinds = chance.sample(("latency", "loss", "duplicate", "reorder"), chance.between(0, 2))
     lines = [
         _fault(kind, FAULT_DRAWERS[kind](chance, offices, 1), 5, chance.between(10, HEALED_S), 0) for kind in kinds
     ]

@@ -37,7 +37,7 @@ def draw_fault(rng):
             {"pause": rng.choice(OFFICES)},
             {"partition": [OFFICES[:2], OFFICES[2:]]},
             {"partition": {"isolate": rng.choice(OFFICES)}},
-            {"lose": {"share": "30 %"}},
+            {"loss": {"probability": "30 %"}},
         )
     )
     length = {"for": f"{rng.randint(200, 3000)} ms"} if rng.random() < 0.6 else {}

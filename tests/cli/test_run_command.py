@@ -419,7 +419,7 @@ def test_traces_are_kept_as_asked(here, words, kept):
 @pytest.mark.broad
 @pytest.mark.parametrize("jobs", ["1", "2"])
 def test_two_scenarios_of_one_name_get_their_folders_in_the_order_of_the_plan(here, jobs):
-    slow = LONG.replace("duration: 10 h", "duration: 10 min").replace("title: ", "title: Slow, ")
+    slow = LONG.replace("duration: 10 h", "duration: 10 min").replace("title: ", "title: Latency, ")
     for folder, text in (("x", slow), ("y", HEALTHY)):
         (here / folder).mkdir()
         write(here / folder, mine=text)
@@ -427,7 +427,7 @@ def test_two_scenarios_of_one_name_get_their_folders_in_the_order_of_the_plan(he
     titles = [
         json.loads((here / "runs" / name / "summary.json").read_text())["title"] for name in ("mine-5", "mine-5-2")
     ]
-    assert [title.startswith("Slow, ") for title in titles] == [True, False]
+    assert [title.startswith("Latency, ") for title in titles] == [True, False]
 
 
 @pytest.mark.slow

@@ -87,6 +87,6 @@ def test_the_checker_knows_which_faults_count_their_messages(kind):
 def test_a_fault_that_nothing_injects_is_noticed(monkeypatch):
     monkeypatch.setattr(LinkFaults, "begin", lambda *_: None)
     monkeypatch.setattr(LinkFaults, "end", lambda *_: None)
-    result = run(scenario_with("lose"))
+    result = run(scenario_with("loss"))
     assert events(result) == healthy()
     assert result.trace.only(FaultMissed)

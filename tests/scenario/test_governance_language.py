@@ -377,8 +377,7 @@ GOVERNANCE = [
     "{model: lead-office, lead: RU, veto: [AU]}",
     "{model: lead-office, lead: RU, alone: no, quota: 1/2}",
     "{model: rotating-chair, order: [AU, EM], turn: 90 s, decisions: {upgrade: {veto: [RU], quota_of: cast}}}",
-    "{decisions: {upgrade: {quota: 100 %}, change-rules: {veto: [RU], voting_period: 5 min}, "
-    "revoke-entry: {quota: 1/7}}}",
+    "{decisions: {upgrade: {quota: 100 %}, change-rules: {veto: RU, voting_period: 5 min}, revoke-entry: {quota: 1/7}}}",
 ]  # fmt: skip
 
 
@@ -399,8 +398,7 @@ def test_motions_and_ballots_written_out_are_the_same():
     steps = [
         "{id: a, propose: {at_office: EM, decision: change-weight, office: AU, weight: 3}}",
         "{id: b, propose: {at_office: RU, decision: change-rules, rule: upgrade, becomes: {veto: [RU], quota: 3/7}}}",
-        "{id: c, propose: {at_office: RU, decision: change-rules, becomes: {voting_period: 5 min}, "
-        "voting_period: 30 s}}",
+        "{id: c, propose: {at_office: RU, decision: change-rules, becomes: {voting_period: 5min}, voting_period: 30s}}",
         "{id: d, propose: {at_office: RU, decision: upgrade, version: '2.0: new'}}",
         "{id: e, propose: {at_office: RU, decision: readmit-office, office: EM}}",
         "{id: f, vote: {proposal: a, ballots: {RU: yes, EM: abstain}}}",

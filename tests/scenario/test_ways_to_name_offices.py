@@ -46,14 +46,14 @@ OTHER_KEYS = {
     "crash": "",
     "pause": "",
     "busy": "each: 5 ms",
-    "slow": "delay: 1 s",
-    "lose": "share: 10 %",
-    "garble": "share: 10 %",
+    "latency": "delay: 1 s",
+    "loss": "share: 10 %",
+    "corrupt": "share: 10 %",
     "clog": "",
     "duplicate": "share: 10 %",
     "reorder": "share: 10 %",
-    "insist": "every: 1 s",
-    "skew": "offset: +1 s",
+    "retry_storm": "every: 1 s",
+    "clock_skew": "offset: +1 s",
     "disk": "what: full",
     "byzantine": "behaviour: equivocate",
     "key": "event: lost",
@@ -101,7 +101,7 @@ def test_a_number_of_byzantine_offices_stands_under_both_keys(schema):
     assert read(text).faults == read(write_fault("byzantine", "offices", "2")).faults
 
 
-@pytest.mark.parametrize("kind", ["slow", "lose", "garble", "clog", "duplicate", "reorder"])
+@pytest.mark.parametrize("kind", ["latency", "loss", "corrupt", "clog", "duplicate", "reorder"])
 def test_every_fault_of_a_link_takes_both_keys(kind, schema):
     text = write_fault(kind, "between", "[QM, QN]")
     validate(schema, text)
@@ -172,7 +172,7 @@ def test_two_forms_at_once_and_other_meanings_stay_errors(fault):
 
 def test_the_workbench_is_told_of_the_twins():
     faults = describe_syntax()["scenario"]["fields"]["faults"]["item"]["fields"]
-    terms = {term[0]: term for term in faults["lose"]["key"]["terms"]}
+    terms = {term[0]: term for term in faults["loss"]["key"]["terms"]}
     assert "offices" in terms["office"]
     assert "between" in terms["link"]
 

@@ -186,7 +186,7 @@ def test_a_shipped_answer_has_its_causes_and_removing_one_of_them_leaves_a_valid
 
 @pytest.mark.parametrize(
     ("rows", "word", "runs"),
-    [("steps", "seize", True), ("steps", "move", False), ("steps", "vote", False), ("faults", "skew", True)],
+    [("steps", "seize", True), ("steps", "move", False), ("steps", "vote", False), ("faults", "clock_skew", True)],
 )
 def test_an_act_or_a_fault_from_the_menu_runs_or_says_what_it_lacks(user, rows, word, runs):
     user.press(CABLE_CUT)

@@ -17,7 +17,7 @@ from ipchain.scenario.message_delays import (
 )
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
-from ipchain.scenario.sections.faults import Slow
+from ipchain.scenario.sections.faults import Latency
 from ipchain.scenario.sections.network import Network
 
 MIN_ORDINARY_LATENCY_US: Final = SECOND
@@ -49,7 +49,7 @@ def estimate_ordinary_latency(scenario: Scenario) -> Micros:
     return max(MIN_ORDINARY_LATENCY_US, 2 * interval_us, latency_us)
 
 
-def estimate_added_latency(scenario: Scenario, fault: Slow) -> Micros:
+def estimate_added_latency(scenario: Scenario, fault: Latency) -> Micros:
     """Estimate how much longer a request takes at an office whose messages this fault delays."""
     route_us = max(compute_route_delays(scenario).values(), default=0)
     stretch_us = max(0, int(route_us * fault.times) - route_us)

@@ -11,7 +11,7 @@ from datetime import date
 
 from ipchain.foundation.names import DAY, Micros, OfficeId
 from ipchain.scenario.completing.change_names import name_fault
-from ipchain.scenario.sections.faults import Broker, FullDisk, Partition, Slow
+from ipchain.scenario.sections.faults import Broker, FullDisk, Latency, Partition
 from ipchain.sentences.clauses import answer_clause, format_period
 from ipchain.sentences.sentence import Sentence
 from ipchain.simulator.facts.records import FaultSpan
@@ -102,7 +102,7 @@ def find_state_during(span: FaultSpan) -> str:
             return "partition"
         case FullDisk():
             return "disk"
-        case Slow():
+        case Latency():
             return "slow"
         case _:
             return ""

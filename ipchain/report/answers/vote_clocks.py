@@ -6,7 +6,7 @@ from ipchain.foundation.names import SECOND, Height, Micros, OfficeId
 from ipchain.foundation.trace import BlockCommitted
 from ipchain.foundation.trace.events import ClocksCompared
 from ipchain.scenario.driver.office_clock import ClockError
-from ipchain.scenario.sections.faults import Skew
+from ipchain.scenario.sections.faults import ClockSkew
 from ipchain.sentences.clauses import answer_clause, round_duration
 from ipchain.sentences.sentence import Sentence
 from ipchain.simulator.facts.records import Motion
@@ -78,9 +78,9 @@ def _describe_lag(run: RunFacts, proposers: set[OfficeId], opened_us: Micros, en
     for span in run.faults.spans:
         skew = span.fault.what
         offices = sorted(proposers.intersection(span.targets))
-        if not isinstance(skew, Skew) or not offices or span.from_us > ended_us or span.until_us < opened_us:
+        if not isinstance(skew, ClockSkew) or not offices or span.from_us > ended_us or span.until_us < opened_us:
             continue
-        error = ClockError(span.from_us, skew.by_us, skew.drift_ppm, skew.is_frozen)
+        error = ClockError(span.from_us, skew.offset_us, skew.drift_ppm, skew.is_frozen)
         moments = (max(span.from_us, opened_us), min(span.until_us, ended_us))
         behind_us = skew.coarse_us - min(map(error.compute_offset_us, moments))
         if behind_us >= _NOTABLE_ERROR_US:

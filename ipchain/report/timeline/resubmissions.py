@@ -1,4 +1,4 @@
-"""Builds the timeline rows for a retry storm: the fault `insist`, under which a client resubmits its request elsewhere.
+"""Builds the timeline rows for a retry storm: the fault `retry_storm`, under which a client resubmits its request elsewhere.
 
 The other offices then enter copies of a step on the ledger. Copies with the same result share one row.
 """
@@ -17,7 +17,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 
 def list_resubmissions(run: RunFacts) -> Iterator[TimelineEvent]:
     """Yield one event for the copies of a step that had the same result on the same day, at the time of the first."""
-    if not any(fault.kind == "insist" for fault in run.scenario.faults):
+    if not any(fault.kind == "retry_storm" for fault in run.scenario.faults):
         return
     groups: dict[tuple[object, ...], list[Executed]] = {}
     for at_us, entry in run.requests.entries.values():

@@ -262,7 +262,7 @@ def name_fault(fault: Fault, names: RunNames) -> Sentence:
         case Broker():
             return _say(f"fault-broker-{details.state}")
         case Partition() if details.unheard is not None:
-            kind = "lose"
+            kind = "loss"
         case _:
             kind = str(fault.kind)
 

@@ -12,7 +12,7 @@ from ipchain.foundation.trace.events import ClocksCompared
 from ipchain.office.clock_check import CLOCK_BOUND_US, find_wrong_clocks
 from ipchain.scenario.driver.host import FaultTarget
 from ipchain.scenario.driver.office_clock import TRUE_RATE_PPM, ClockError, OfficeClock
-from ipchain.scenario.sections.faults import Skew
+from ipchain.scenario.sections.faults import ClockSkew
 
 OnExcluded = Callable[[Micros, Collection[OfficeId]], None]
 """Called with all offices that are excluded from now on."""
@@ -29,9 +29,9 @@ class ClockFaults:
         self._excluded: set[OfficeId] = set()
         self._change_count = 0
 
-    def begin(self, now: Micros, fault: str, skew: Skew, targets: tuple[OfficeId, ...]) -> None:
+    def begin(self, now: Micros, fault: str, skew: ClockSkew, targets: tuple[OfficeId, ...]) -> None:
         """Apply a fault."""
-        self._active[fault] = (ClockError(now, skew.by_us, skew.drift_ppm, skew.is_frozen, skew.coarse_us), targets)
+        self._active[fault] = (ClockError(now, skew.offset_us, skew.drift_ppm, skew.is_frozen, skew.coarse_us), targets)
         self._set_clocks(now, targets)
 
     def end(self, now: Micros, fault: str) -> None:

@@ -28,7 +28,7 @@ from ipchain.scenario.driver.host import DriverHost
 from ipchain.scenario.driver.network import DirectedLink, combine_probabilities, scale_probability
 from ipchain.scenario.driver.topology import Topology
 from ipchain.scenario.partitions import Pair, find_affected_pairs, find_pairs_of
-from ipchain.scenario.sections.faults import Broker, Clog, Fault, LinkFault, MessageFault, Partition, Slow
+from ipchain.scenario.sections.faults import Broker, Clog, Fault, Latency, LinkFault, MessageFault, Partition
 
 SLOW_BROKER_DELAY_US: Final[Micros] = SECOND
 
@@ -288,7 +288,7 @@ def _apply_fault(now: Micros, links: Iterable[DirectedLink], active_fault: Activ
     if isinstance(details, Broker):
         for link in links:
             link.extra_delay_us += SLOW_BROKER_DELAY_US
-    elif isinstance(details, Slow):
+    elif isinstance(details, Latency):
         is_multiplied = details.times != 1
         for link in links:
             if is_multiplied:
@@ -309,8 +309,8 @@ def _apply_fault(now: Micros, links: Iterable[DirectedLink], active_fault: Activ
             release_times = [ends_at for begins_at, ends_at in intervals if begins_at <= now < ends_at]
             link.held_until = max(link.held_until, *release_times, 0)
     elif isinstance(details, MessageFault):
-        field = _LINK_FIELD_BY_KIND[active_fault.fault.kind]
-        probability = scale_probability(details.share)
+        field = active_fault.fault.kind
+        probability = scale_probability(details.probability)
         for link in links:
             link.disorder_us = max(link.disorder_us, details.spread_us)
             if details.burst_us:
@@ -323,6 +323,3 @@ def _apply_fault(now: Micros, links: Iterable[DirectedLink], active_fault: Activ
             )
     elif not isinstance(details, Partition):
         assert_never(details)
-
-
-_LINK_FIELD_BY_KIND: Final = {"lose": "loss", "duplicate": "duplicate", "reorder": "reorder", "garble": "garble"}

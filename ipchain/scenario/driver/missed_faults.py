@@ -50,7 +50,7 @@ def _needs_running_office(fault: Fault) -> bool:
 
 
 def _drops_messages(fault: Fault) -> bool:
-    return fault.kind in {"partition", "lose"}
+    return fault.kind in {"partition", "loss"}
 
 
 class _LinkWatch(NamedTuple):
@@ -115,7 +115,7 @@ class MissedFaultDetector:
             match watch.kind:
                 case "partition":
                     is_hit = True
-                case "lose":
+                case "loss":
                     is_hit = arrival == NEVER
                 case "duplicate":
                     is_hit = message.receivers.count(receiver) > 1
@@ -153,7 +153,7 @@ class MissedFaultDetector:
                 # A fault that hits only a share of the messages may have hit skipped ones.
                 skipped_senders = {sender for sender, *_ in event.sent}
                 for fault_id, watch in tuple(self._link_watches.items()):
-                    is_random = watch.kind in {"lose", "duplicate"}
+                    is_random = watch.kind in {"loss", "duplicate"}
                     if is_random and any(sender in skipped_senders for sender, _ in watch.links.pairs):
                         self._credit(fault_id)
 

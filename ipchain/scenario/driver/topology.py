@@ -203,7 +203,7 @@ def _combine_hops(sender: OfficeId, receiver: OfficeId, hops: Sequence[DirectedL
         loss=combine_probabilities(*(hop.loss for hop in hops)),
         duplicate=combine_probabilities(*(hop.duplicate for hop in hops)),
         reorder=combine_probabilities(*(hop.reorder for hop in hops)),
-        garble=combine_probabilities(*(hop.garble for hop in hops)),
+        corrupt=combine_probabilities(*(hop.corrupt for hop in hops)),
         disorder_us=max(hop.disorder_us for hop in hops),
         bandwidth_bps=min(bandwidths, default=None),
         extra_delay_us=sum(hop.delay_us - hop.base_us for hop in hops),

@@ -247,7 +247,7 @@ def name_setting(path: str, written_settings: Mapping[str, str]) -> str:
 
 
 def label_setting(path: str, written_settings: Mapping[str, str], varied_paths: Iterable[str]) -> str:
-    """Name a varied setting in a label. That of a fault is shortened: `delay`, `lose.share`, `outage.at`.
+    """Name a varied setting in a label. That of a fault is shortened: `delay`, `loss.probability`, `outage.at`.
 
     A label consists of the file's keys, so it is the same in every language, and `--where` accepts it.
     The fault keeps its id if the key would not say what it belongs to, or if several faults vary.

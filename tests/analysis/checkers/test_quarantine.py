@@ -60,7 +60,7 @@ def test_a_fault_for_a_minority_that_is_nobody_hit_nothing():
 @pytest.mark.parametrize(("comes_back", "says"), [(True, ""), (False, "noise had no effect")])
 def test_messages_to_an_office_that_is_down_all_the_time_are_no_hit(comes_back, says):
     judge = FaultImpactGuarantee()
-    for event in (OfficeStopped("AU", 0), FaultBegan("noise", "garble", ("AU",)), *[start(3)] * comes_back):
+    for event in (OfficeStopped("AU", 0), FaultBegan("noise", "corrupt", ("AU",)), *[start(3)] * comes_back):
         judge.observe(0, event)
     judge.observe(0, FaultHit("noise", 45))
     judge.close(1)

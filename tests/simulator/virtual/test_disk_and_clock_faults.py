@@ -4,7 +4,7 @@ import pytest
 
 from ipchain.consensus.hub.settings import HubSettings
 from ipchain.foundation.names import SECOND
-from ipchain.scenario.sections.faults import Crash, FullDisk, Skew
+from ipchain.scenario.sections.faults import ClockSkew, Crash, FullDisk
 from tests.support.simulator.worlds import events, fault, world
 
 
@@ -66,7 +66,7 @@ def test_members_of_pbft_sign_nothing_from_a_time_that_has_not_come_and_replace_
     right = world(model, members=4)
     right.run()
     first = leaders(right)[0]
-    wrong = world(model, members=4, faults=(fault("skew", Skew((first,), by_us=by_s * SECOND), 10, 25),))
+    wrong = world(model, members=4, faults=(fault("clock_skew", ClockSkew((first,), offset_us=by_s * SECOND), 10, 25),))
     wrong.run()
 
     assert leaders(right) == [first]
@@ -76,7 +76,7 @@ def test_members_of_pbft_sign_nothing_from_a_time_that_has_not_come_and_replace_
 
 def test_small_errors_of_every_clock_change_no_leader():
     skews = tuple(
-        fault("skew", Skew((office,), by_us=by * SECOND, drift_ppm=50 * by), 0, 60, office)
+        fault("clock_skew", ClockSkew((office,), offset_us=by * SECOND, drift_ppm=50 * by), 0, 60, office)
         for office, by in (("X01", 2), ("X02", -3), ("X03", 1))
     )
     played = world("pbft", members=4, faults=skews)
@@ -88,7 +88,7 @@ def test_small_errors_of_every_clock_change_no_leader():
 
 def test_an_office_uses_one_clock_for_requests_and_messages():
     """With two clocks, an hour apart, the hub would wait that hour before its next block."""
-    ahead = fault("skew", Skew(("X01",), by_us=3600 * SECOND), 0, 1)
+    ahead = fault("clock_skew", ClockSkew(("X01",), offset_us=3600 * SECOND), 0, 1)
     played = world(settings=HubSettings(first_leader="X01"), faults=(ahead,))
     played.run()
 

@@ -7,9 +7,9 @@ import random
 from itertools import combinations
 
 FAULTS = (
-    "crash", "crash-all", "crash-for-good", "crash-when", "isolate", "one-way", "pause", "busy", "slow", "lose",
-    "garble", "clog", "duplicate", "reorder", "insist", "skew", "disk-full", "disk-corrupt", "equivocate", "silent",
-    "key-lost", "broker", "relay", "chaos",
+    "crash", "crash-all", "crash-for-good", "crash-when", "isolate", "one-way", "pause", "busy", "latency", "loss",
+    "corrupt", "clog", "duplicate", "reorder", "retry_storm", "clock_skew", "disk-full", "disk-corrupt", "equivocate",
+    "silent", "key-lost", "broker", "relay", "chaos",
 )  # fmt: skip
 
 # The first value of each factor is its default.
@@ -22,7 +22,7 @@ REQUIRED_FACTORS = {
     "fault": ("none", *FAULTS),
 }  # fmt: skip
 OPTIONAL_FACTORS = {
-    "second_fault": ("none", "crash", "crash-for-good", "isolate", "pause", "slow", "lose"),
+    "second_fault": ("none", "crash", "crash-for-good", "isolate", "pause", "latency", "loss"),
     "kind": ("trade-mark", "patent", "design"),
     "time": ("plain", "dates", "skip_quiet"),
     "trace": ("full", "short"),
@@ -60,7 +60,7 @@ EXCLUSIONS = {
     ("but_for", "central"): {"shape": ("two-ledgers",), "fault": ("relay",), "members": ("admit",)},
     ("fault", "none"): {"but_for": ("fault",), "second_fault": OPTIONAL_FACTORS["second_fault"][1:]},
     ("transport", "memory"): {
-        "fault": ("crash-when", "busy", "garble", "disk-corrupt", "equivocate", "silent", "key-lost"),
+        "fault": ("crash-when", "busy", "corrupt", "disk-corrupt", "equivocate", "silent", "key-lost"),
     },
     ("protocol", "hub"): {"members": ("admit", "expel")},
     ("imported", True): {"kind": ("patent", "design")},

@@ -16,7 +16,7 @@ LOAD_RATES = re.compile(r"([\d.]+)/(\w+) of ([\d.]+)/(\w+) offered")
 
 TOLERATED_COUNT = re.compile(r"(?:tolerates|covers any) [1-9]")
 
-DISTURBING_FAULTS = {"lose", "duplicate", "reorder", "garble", "chaos", "byzantine"}
+DISTURBING_FAULTS = {"loss", "duplicate", "reorder", "corrupt", "chaos", "byzantine"}
 """Even without a hit, they change the delays of other messages: they draw random numbers, or make offices compare
 their votes."""
 

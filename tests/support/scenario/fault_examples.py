@@ -13,9 +13,9 @@ VALUES = {
 }
 BY_HAND = {
     "partition": "{isolate: QX}",
-    "slow": "{office: QX, delay: +200 ms}",
-    "skew": "{office: QX, drift: 90000 ppm}",
-    "insist": "{office: QX, every: 50 ms, elsewhere: yes}",
+    "latency": "{office: QX, delay: +200 ms}",
+    "clock_skew": "{office: QX, drift: 90000 ppm}",
+    "retry_storm": "{office: QX, every: 50 ms, elsewhere: yes}",
 }
 """Words whose required keys alone change nothing."""
 

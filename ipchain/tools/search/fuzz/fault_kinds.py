@@ -19,6 +19,7 @@ from ipchain.foundation.random_streams import RandomStream
 from ipchain.scenario.driver.random_faults import FAULT_DRAWERS
 from ipchain.scenario.sections.faults import (
     Busy,
+    ClockSkew,
     Crash,
     CrashBoundary,
     DiskFault,
@@ -26,13 +27,12 @@ from ipchain.scenario.sections.faults import (
     FaultDetails,
     FaultKind,
     FullDisk,
+    Latency,
     MessageFault,
     Partition,
     Pause,
     RelayFault,
     RelayFaultMode,
-    Skew,
-    Slow,
     Target,
     TargetRole,
 )
@@ -83,7 +83,7 @@ def draw_total_outages(rng: RandomStream, pace: ConsortiumTiming, until_us: Micr
         duration_us = rng.between(pace.timeout_us // 20, pace.timeout_us // 5)
         if start_us + duration_us >= until_us:
             break
-        faults.append(build_fault(f"silence-{len(faults)}", "lose", MessageFault(Fraction(1)), start_us, duration_us))
+        faults.append(build_fault(f"silence-{len(faults)}", "loss", MessageFault(Fraction(1)), start_us, duration_us))
         start_us += duration_us + rng.between(pace.timeout_us // 10, pace.timeout_us // 2)
     return tuple(faults)
 
@@ -161,14 +161,14 @@ def _draw_skew(rng: RandomStream, fault_targets: FaultTargets) -> FaultDetails:
     roll = rng.below(4)
     target = _draw_target(rng, fault_targets)
     if roll == 0:
-        return Skew(target, is_frozen=True)
+        return ClockSkew(target, is_frozen=True)
     if roll == 1:
-        return Skew(target, coarse_us=fault_targets.timing.timeout_us)
+        return ClockSkew(target, coarse_us=fault_targets.timing.timeout_us)
 
     max_offset_ms = fault_targets.timing.timeout_us // (2 * MILLISECOND)
     offset_us = rng.between(1, max_offset_ms) * MILLISECOND * rng.choose((-1, 1))
     drift_ppm = rng.choose((0, 50_000, -50_000))
-    return Skew(target, offset_us, drift_ppm)
+    return ClockSkew(target, offset_us, drift_ppm)
 
 
 def _draw_busy(rng: RandomStream, fault_targets: FaultTargets) -> Busy:
@@ -182,12 +182,12 @@ _FUZZER_GENERATORS: Final[Mapping[FaultKind, Callable[[RandomStream, FaultTarget
     "busy": _draw_busy,
     # Data loss is permanent, and would keep the office out of the healthy core.
     "disk": lambda rng, fault_targets: FullDisk(_draw_target(rng, fault_targets)),
-    "skew": _draw_skew,
+    "clock_skew": _draw_skew,
 }
 """Kinds that are drawn differently than in written scenarios: harsher, or ending in time."""
 
 FAULT_KINDS: Final[tuple[FaultKind, ...]] = (
-    "partition", "crash", "pause", "slow", "lose", "duplicate", "reorder", "clog", "busy", "skew", "disk",
+    "partition", "crash", "pause", "latency", "loss", "duplicate", "reorder", "clog", "busy", "clock_skew", "disk",
 )  # fmt: skip
 """The kinds that the fuzzer draws. They are pinned, because a further kind would change every released schedule."""
 
@@ -209,10 +209,10 @@ def _scale_to_pace(kind: FaultKind, details: FaultDetails, pace: ConsortiumTimin
     match details:
         case Partition():
             return replace(details, every_us=scale(details.every_us))
-        case Slow():
+        case Latency():
             return replace(details, plus_us=scale(details.plus_us))
         case MessageFault():
-            spread_us = details.spread_us if kind == "lose" else scale(details.spread_us)
+            spread_us = details.spread_us if kind == "loss" else scale(details.spread_us)
             return replace(details, spread_us=spread_us, burst_us=scale(details.burst_us))
         case _:
             return details

@@ -122,7 +122,7 @@ def _count_resend_timeouts(settings: Settings, outages: Collection[FaultDetails]
 
     A leader that loses more than half of its messages is soon replaced.
     """
-    loss_rates = [details.share for details in outages if isinstance(details, MessageFault)]
+    loss_rates = [details.probability for details in outages if isinstance(details, MessageFault)]
     if not loss_rates or not isinstance(settings, RaftSettings):
         return 0
 
