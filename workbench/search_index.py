@@ -26,7 +26,7 @@ from ipchain.tools.advice.needs.reading import NEEDS_FILE
 NOT_MODELLED: Final = "not modelled"
 """The glossary's area for a topic that the simulator does not cover."""
 
-_CAPTION_KEYS: Final = frozenset({"say", "why", "grounds"})
+_CAPTION_KEYS: Final = frozenset({"label", "why", "grounds"})
 _NAMING_KEYS: Final = frozenset({"title", "description", "id", "parties", "offices", "words", "text", "labels"})
 """Their values are the author's names and texts, and so no words of the format."""
 _SECTIONS_OF_VALUES: Final = {

@@ -1,7 +1,7 @@
 """Chooses the caption of a step or fault in a report, such as "Aurora files the mark NOVA at EUIPO".
 
-The scenario's author may write one, with the key `say`; the result is then marked `own`. Otherwise one is generated in
-every language. Loading a scenario fills an absent `say` with the generated English, so only a comparison of the two
+The scenario's author may write one, with the key `label`; the result is then marked `own`. Otherwise one is generated in
+every language. Loading a scenario fills an absent `label` with the generated English, so only a comparison of the two
 texts tells whether the author wrote it.
 """
 
@@ -34,7 +34,7 @@ def caption_step(
 ) -> LocalizedText:
     """Return the caption of a step. With `ballot_outcomes`, a generated one lists only the counted ballots."""
     generated = _generate_step_caption(step, names)
-    caption = _prefer_authored(generated, step.say, scenario)
+    caption = _prefer_authored(generated, step.label, scenario)
     if caption.own:
         return caption
     if ballot_outcomes and isinstance(step.act, Vote):
@@ -79,17 +79,17 @@ def caption_added_steps(run: RunFacts, steps: Sequence[Step]) -> LocalizedText:
 
 def caption_fault(fault: Fault, scenario: Scenario, names: RunNames) -> LocalizedText:
     """Return the caption of a fault."""
-    return _prefer_authored(names.build_localized_text(partial(format_fault_caption, fault)), fault.say, scenario)
+    return _prefer_authored(names.build_localized_text(partial(format_fault_caption, fault)), fault.label, scenario)
 
 
 def _generate_step_caption(step: Step, names: RunNames) -> LocalizedText:
     """Generate a step's caption. If the step was redirected to a division (`right/part`), name the right as written."""
     generated = names.build_localized_text(partial(format_caption_of_step, step))
     parent, _, _ = step.right.rpartition("/")
-    if generated.en == step.say or not parent:
+    if generated.en == step.label or not parent:
         return generated
     with_parent = _generate_step_caption(step.with_right(parent), names)
-    return with_parent if with_parent.en == step.say else generated
+    return with_parent if with_parent.en == step.label else generated
 
 
 def _prefer_authored(generated: LocalizedText, authored: str, scenario: Scenario) -> LocalizedText:

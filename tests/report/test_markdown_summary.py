@@ -75,8 +75,8 @@ def test_a_run_that_holds_although_a_wish_failed_says_that_it_was_a_wish():
 
 def test_what_was_done_and_why_it_was_refused_is_told_also_when_nobody_asked():
     steps = (
-        StepTaken(id="sale", say="Aurora sells", outcome="refused", reason="not-owner", decided_us=242_540_000),
-        StepTaken(id="late", say="Aurora sells again", outcome="", reason="", decided_us=None),
+        StepTaken(id="sale", label="Aurora sells", outcome="refused", reason="not-owner", decided_us=242_540_000),
+        StepTaken(id="late", label="Aurora sells again", outcome="", reason="", decided_us=None),
     )
     lines = format_run_markdown(summary(steps=steps), "x").splitlines()
     assert f"| sale | Aurora sells | refused: not-owner. {REGISTER_REASONS['not-owner']} | 4:02 |" in lines
@@ -97,9 +97,9 @@ def test_a_strict_verdict_is_repeated_strictly():
 
 def test_faults_are_told_with_the_moments_of_the_run():
     faults = (
-        FaultStruck(id="cut", say="A cable is cut", began_us=120_000_000, ended_us=240_000_000, offices=("AU",)),
-        FaultStruck(id="crash", say="An office stops", began_us=300_000_000, ended_us=None, offices=("EM", "RU")),
-        FaultStruck(id="late", say="Nothing", began_us=None, ended_us=None, offices=()),
+        FaultStruck(id="cut", label="A cable is cut", began_us=120_000_000, ended_us=240_000_000, offices=("AU",)),
+        FaultStruck(id="crash", label="An office stops", began_us=300_000_000, ended_us=None, offices=("EM", "RU")),
+        FaultStruck(id="late", label="Nothing", began_us=None, ended_us=None, offices=()),
     )
     lines = format_run_markdown(summary(faults=faults), "x").splitlines()
     assert "| cut | A cable is cut | AU | 2:00 | 4:00 |" in lines

@@ -400,7 +400,7 @@ def test_a_partial_sale_changes_the_owner_and_not_the_status():
 
 def test_one_class_is_singular_in_a_caption():
     both = step("2030-02-05", "assign", "JP", "from: Ann, to: Bob, territory: [JP], part_of: [9, 25]")
-    captions = [str(step.say) for step in ipchain.load(write(UK_CLASS, both)).value.steps]
+    captions = [str(step.label) for step in ipchain.load(write(UK_CLASS, both)).value.steps]
 
     assert "for class 25," in captions[-2]
     assert "for classes 9 and 25," in captions[-1]

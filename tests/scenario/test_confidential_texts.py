@@ -31,7 +31,7 @@ def test_a_text_is_read_and_never_written_again():
     assert problems == ()
     assert scenario.steps[0].confidential == Confidential(("EM", "RU"), SECRET)
     assert SECRET not in repr(scenario.steps)
-    assert scenario.steps[0].say.endswith(wording("caption.readers", step="", offices="EUIPO and Rospatent"))
+    assert scenario.steps[0].label.endswith(wording("caption.readers", step="", offices="EUIPO and Rospatent"))
 
     for kept in (
         dump_resolved_yaml(scenario).encode(),
@@ -172,7 +172,7 @@ def test_showing_a_text_and_checking_its_readers_are_read_and_said_and_written_a
     scenario, problems = parse(text(more=SHOWN), "x")
     assert problems == ()
     assert scenario.steps[1].act == Disclose("filing", "RU", ("AU", "EM"))
-    assert scenario.steps[1].say == wording(
+    assert scenario.steps[1].label == wording(
         "caption.discloses", office="Rospatent", step="filing", offices="IP Australia and EUIPO"
     )
     (one,) = scenario.expect

@@ -303,4 +303,4 @@ def test_the_workbench_shows_a_vote_of_thirty_days():
 def test_the_caption_of_an_amendment_names_what_it_changes(becomes, purpose):
     motion = f"id: motion, at: 2027-03-01, propose: {{at_office: EM, decision: change-rules, becomes: {becomes}}}"
 
-    assert load(write(motion)).steps[-1].say.endswith(purpose)
+    assert load(write(motion)).steps[-1].label.endswith(purpose)

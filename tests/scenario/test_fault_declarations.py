@@ -62,7 +62,7 @@ def test_the_lists_of_kinds_agree():
 @pytest.mark.parametrize("kind", OF_ONE_LEDGER)
 def test_every_fault_has_a_caption_in_both_languages(kind):
     (fault,) = scenario_with(kind).faults
-    assert fault.say == format_fault_caption(fault, DisplayNames({"QX": "Examplia"}))
+    assert fault.label == format_fault_caption(fault, DisplayNames({"QX": "Examplia"}))
     assert not re.search("[a-z]{3}", format_fault_caption(fault, DisplayNames(language="zh")))
 
 

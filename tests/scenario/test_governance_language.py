@@ -140,7 +140,7 @@ class TestMotions:
         assert read.steps[1].act == Vote("it", (("RU", "no"), ("AU", "abstain"), ("EM", "yes")))
         ballots = "EUIPO yes; Rospatent no; IP Australia abstain"
         proposal = wording("caption.motion", purpose=wording("caption.suspend", office="IP Australia"))
-        assert read.steps[1].say == wording("caption.vote", proposal=proposal, ballots=ballots)
+        assert read.steps[1].label == wording("caption.vote", proposal=proposal, ballots=ballots)
 
     def test_expectations_on_decisions_and_power(self):
         read = valid_scenario(
@@ -377,7 +377,7 @@ GOVERNANCE = [
     "{model: lead-office, lead: RU, veto: [AU]}",
     "{model: lead-office, lead: RU, alone: no, quota: 1/2}",
     "{model: rotating-chair, order: [AU, EM], turn: 90 s, decisions: {upgrade: {veto: [RU], quota_of: cast}}}",
-    "{decisions: {upgrade: {quota: 100 %}, change-rules: {veto: RU, voting_period: 5 min}, revoke-entry: {quota: 1/7}}}",
+    "{decisions: {upgrade: {quota: 100 %}, change-rules: {veto: RU, voting_period: 5min}, revoke-entry: {quota: 1/7}}}",
 ]  # fmt: skip
 
 

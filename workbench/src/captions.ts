@@ -1,4 +1,4 @@
-// The author's caption of a step or fault (`say`), which a row shows if it tells more than the row's own sentence.
+// The author's caption of a step or fault (`label`), which a row shows if it tells more than the row's own sentence.
 import type { EventLine } from "./lines";
 import { listOfficeNames } from "./offices";
 import { findVerb, findWrittenForm } from "./options";
@@ -12,7 +12,7 @@ import { lookUp } from "./words";
 const MIN_NEW_WORDS = 4;
 
 export function findCaption(story: Story, line: EventLine): Localized | undefined {
-  const caption = asText(get(story.own.data, [...line.path, "say"])).trim();
+  const caption = asText(get(story.own.data, [...line.path, "label"])).trim();
   if (!caption || isOutdated(story, line) || !addsToSentence(story, line, caption)) return undefined;
   return line.row?.said.en === caption ? line.row.said : { en: caption };
 }
@@ -20,7 +20,7 @@ export function findCaption(story: Story, line: EventLine): Localized | undefine
 /** True if the row was edited and its caption was not, so that the caption may name the old date or length. */
 function isOutdated({ pinned }: Story, { list, id, value }: EventLine): boolean {
   const earlier = entries(pinned?.data ?? null, list).find((entry, i) => getEntryId(list, entry, i) === id);
-  return earlier !== undefined && earlier.say === value.say && !isSame({ ...earlier, id }, { ...value, id });
+  return earlier !== undefined && earlier.label === value.label && !isSame({ ...earlier, id }, { ...value, id });
 }
 
 function addsToSentence(story: Story, line: EventLine, caption: string): boolean {

@@ -110,7 +110,7 @@ export function withDatesAndStepAt(written: string, rows: TimedRow[], i: number,
   const second = listTimings(parseValues(named), rows).find((timing) => timing.id === id)?.second;
   const keepsTime = second !== undefined && moment === newDay && newDay !== oldDay;
   const at = keepsTime ? formatMoment({ day: newDay, second }) : resolveTypedMoment(data, "steps", index, moment);
-  const untimed = ["after", "reaches", "say"].reduce((edited, key) => drop(edited, ["steps", index, key]), text);
+  const untimed = ["after", "reaches", "label"].reduce((edited, key) => drop(edited, ["steps", index, key]), text);
   return put(untimed, ["steps", index, "at"], at);
 }
 

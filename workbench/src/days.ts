@@ -79,7 +79,7 @@ function withoutOrphanedJump(text: string, earlier: string, i: number): string {
 }
 
 const withJumpTarget = (text: string, i: number, day: string) =>
-  drop(put(text, ["steps", i, "jump"], day), ["steps", i, "say"]);
+  drop(put(text, ["steps", i, "jump"], day), ["steps", i, "label"]);
 
 /** Insert a jump before step `i`. It takes over the step's timing, and the step follows it. */
 function withJump(text: string, i: number, day: string): string {

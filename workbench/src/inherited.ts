@@ -35,7 +35,7 @@ export interface OwnScenario {
 /** A text stems from a shipped one if it has its title or its description, or this share of its lines. */
 const MIN_SHARED_LINES = 0.5;
 /** An expectation with no other keys only names an invariant, which holds for every scenario. */
-const INVARIANT_KEYS = ["id", "always", "workstream", "why", "say"];
+const INVARIANT_KEYS = ["id", "always", "workstream", "why", "label"];
 
 /** Lines that say nothing about a text's origin, such as `steps:`. */
 const COMMON_LINE = /^(ipchain: 1|\w+:( [|>]-?)?)$/;
@@ -84,7 +84,7 @@ function findInheritedExpectations(origin: Mapping, data: Mapping): Path[] {
     }
     if (typeof old !== "object" || typeof current !== "object") return false;
     const listParts = (value: Value) =>
-      Object.entries(value).flatMap(([key, part]) => (["say", "why"].includes(key) ? [] : [key, part as Value]));
+      Object.entries(value).flatMap(([key, part]) => (["label", "why"].includes(key) ? [] : [key, part as Value]));
     const [oldParts, parts] = [listParts(old), listParts(current)];
     return oldParts.length === parts.length && oldParts.every((part, i) => matches(part, parts[i]));
   };

@@ -91,9 +91,9 @@ export function withoutOutdatedLabels(text: string, before: Mapping, names: stri
   const getContent = (row: Mapping) => ({ ...row, id: undefined, at: undefined, why: undefined });
   const paths = [...EVENT_LISTS, "load", "expect"].flatMap((list) =>
     entries(after, list).flatMap((row, i) =>
-      ["say", "why"].flatMap((key): Path[] => {
+      ["label", "why"].flatMap((key): Path[] => {
         const sources = entries(before, list).filter((old) => old[key] && old[key] === row[key]);
-        const isRowChanged = key === "say" && !sources.some((old) => isSame(getContent(old), getContent(row)));
+        const isRowChanged = key === "label" && !sources.some((old) => isSame(getContent(old), getContent(row)));
         return sources.length > 0 && (isRowChanged || mentions(asText(row[key]), names)) ? [[list, i, key]] : [];
       }),
     ),

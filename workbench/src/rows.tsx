@@ -37,7 +37,7 @@ import { asMapping, asText, entries, get, type Path } from "./values";
 import { keyLabel, langOf, localise, lookUp, getVerbName, notation, say } from "./words";
 
 /** Common keys that are not listed after the sentence. */
-const KEYS_NOT_LISTED = ["id", "at", "say", "why", "for", "until"];
+const KEYS_NOT_LISTED = ["id", "at", "label", "why", "for", "until"];
 /** Common keys that no menu offers. A jump to a date gets the first from `days.ts`; expectations are added as YAML. */
 const KEYS_NOT_OFFERED = [...KEYS_NOT_LISTED, "uses_voting_time", "expect"];
 const FOR_GOOD = "for-good";
@@ -290,7 +290,7 @@ function DatedTime({ story, line }: { story: Story; line: EventLine }) {
 function setMoment(story: Story, { list, i, path }: EventLine, typed: string): void {
   const moment = resolveTypedMoment(story.data, list, i, parseQuantity(typed, notation()));
   // The author's caption may name the old date.
-  writeSlot(story, [...path, "at"], moment || undefined, drop(story.text, [...path, "say"]));
+  writeSlot(story, [...path, "at"], moment || undefined, drop(story.text, [...path, "label"]));
 }
 
 /**
@@ -305,7 +305,7 @@ function FaultDuration({ story, line: { i, path, value } }: { story: Story; line
   const length = days > 0 ? `${days} ${days === 1 ? "day" : "days"}` : asText(value[key ?? ""]);
 
   const withEnd = (text: string, endKey: string, end: string) => {
-    const endless = ["for", "until", "say"]
+    const endless = ["for", "until", "label"]
       .filter((other) => other !== endKey)
       .reduce((edited, other) => drop(edited, [...path, other]), text);
     return endKey === FOR_GOOD ? endless : put(endless, [...path, endKey], end);

@@ -32,7 +32,7 @@ import {
 /** A longer text, or one with more values, gets no form: rendering it would freeze the page. */
 const MAX_CHARACTERS = 64_000;
 const MAX_VALUES = 3_000;
-const FREE_TEXT_KEYS = ["words", "name", "title", "text", "say", "why"];
+const FREE_TEXT_KEYS = ["words", "name", "title", "text", "label", "why"];
 
 /** A name that the text does not have yet. */
 export function freshName(text: string, stem: string): string {

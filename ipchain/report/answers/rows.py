@@ -292,12 +292,12 @@ def _build_event_rows(scenario: Scenario, paths: Mapping[str, KeyPath]) -> Itera
         numbers = full_scenario.number_steps()
         for step in full_scenario.written_steps:
             generated_caption = names.build_localized_text(partial(format_caption_of_step, step))
-            yield build_row(step.id, "step", _choose_caption(step.say, generated_caption), numbers[step.id])
+            yield build_row(step.id, "step", _choose_caption(step.label, generated_caption), numbers[step.id])
 
     if "faults" not in varied_keys:
         for fault in list_written_faults(full_scenario):
             generated_caption = names.build_localized_text(partial(format_fault_caption, fault))
-            yield build_row(fault.id, "fault", _choose_caption(fault.say, generated_caption))
+            yield build_row(fault.id, "fault", _choose_caption(fault.label, generated_caption))
         for random_faults in full_scenario.chaos:
             yield build_row(random_faults.id, "fault", None)
 

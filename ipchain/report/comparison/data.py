@@ -226,7 +226,7 @@ def _describe_requirements(cells: tuple[Scenario, ...]) -> dict[str, LocalizedTe
     names = RunNames(cells[0])
     requirements = {}
     for expectation in list_distinct_expectations(cells):
-        if expectation.say:
+        if expectation.label:
             requirements[expectation.id] = wrap_author_text(expectation.required)
         else:
             requirements[expectation.id] = names.build_localized_text(partial(describe_requirement, expectation))

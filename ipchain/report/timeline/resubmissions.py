@@ -1,4 +1,4 @@
-"""Builds the timeline rows for a retry storm: the fault `retry_storm`, under which a client resubmits its request elsewhere.
+"""Builds the timeline rows for the fault `retry_storm`, under which a client resubmits its request elsewhere.
 
 The other offices then enter copies of a step on the ledger. Copies with the same result share one row.
 """

@@ -46,7 +46,7 @@ def played(steps, expect=(), facts=None, **other):
     decided = {event.step: event for _, event in result.trace.only(StepDecided)}
     for step, (_, _, wanted) in zip(scenario.steps, asked, strict=True):
         got = decided[step.id]
-        assert wanted in {got.outcome, got.reason} if wanted else got.outcome != "refused", (step.say, got)
+        assert wanted in {got.outcome, got.reason} if wanted else got.outcome != "refused", (step.label, got)
     return result
 
 

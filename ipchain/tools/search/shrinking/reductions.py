@@ -144,7 +144,7 @@ _REQUIRED_KEYS: Final = frozenset(
 )
 _IDENTITY_KEYS: Final = frozenset({"name", "near", "home"})
 _MODEL_KEYS: Final = frozenset({"protocol", "model"})
-_DESCRIPTIVE_KEYS: Final = frozenset({"say", "why", "severity", "workstream"})
+_DESCRIPTIVE_KEYS: Final = frozenset({"label", "why", "severity", "workstream"})
 
 
 def list_optional_paths(file: ScenarioData) -> list[Path]:
