@@ -1,8 +1,8 @@
 """Chooses the caption of a step or fault in a report, such as "Aurora files the mark NOVA at EUIPO".
 
-The scenario's author may write one, with the key `label`; the result is then marked `own`. Otherwise one is generated in
-every language. Loading a scenario fills an absent `label` with the generated English, so only a comparison of the two
-texts tells whether the author wrote it.
+The scenario's author may write one, with the key `label`; the result is then marked `own`. Otherwise one is generated
+in every language. Loading a scenario fills an absent `label` with the generated English, so only a comparison of the
+two texts tells whether the author wrote it.
 """
 
 from collections.abc import Sequence

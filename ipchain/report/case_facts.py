@@ -141,8 +141,8 @@ def _describe_terms(run: RunFacts, step: Step, caption: LocalizedText) -> Iterat
     if consenting_parties := getattr(act, "consent", ()):
         parties = join_with_and(map(run.names.party, consenting_parties))
         yield FactResult(case_clause("with-consent", parties=parties).localize())
-    if act.knew_of in run.steps:
-        yield FactResult(case_clause("with-notice-of", act=run.names.act(run.steps[act.knew_of])).localize())
+    if act.notice_of in run.steps:
+        yield FactResult(case_clause("with-notice-of", act=run.names.act(run.steps[act.notice_of])).localize())
 
 
 def _describe_other_days(run: RunFacts, step: Step, day: date | None, caption: LocalizedText) -> Iterator[FactResult]:

@@ -527,10 +527,12 @@ class _Reader:
                 acts.append(act)
                 continue
             copies = self._requests.get(act.contract_key, [act])
-            notice = action.knew_of or next(filter(None, (getattr(copy.action, "knew_of", "") for copy in copies)), "")
+            notice = action.notice_of or next(
+                filter(None, (getattr(copy.action, "notice_of", "") for copy in copies)), ""
+            )
             reference = references[act.contract_key]
             acts.append(
-                replace(act, reference=reference, action=replace(action, knew_of=by_request.get(notice, notice)))
+                replace(act, reference=reference, action=replace(action, notice_of=by_request.get(notice, notice)))
             )
             sources.setdefault(reference, act.reference)
             requests[reference] = list(dict.fromkeys((reference, *self._list_sharing_requests(copies))))

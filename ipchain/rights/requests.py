@@ -217,7 +217,7 @@ def judge_recognition(
         crossing.build_licence_request(right.id, terms, case, original.signed_on),
         signed_on=original.signed_on or (terms.begins_on if terms.begins_on < today else 0),
         consent=original.consent,
-        knew_of=original.knew_of,
+        notice_of=original.notice_of,
     )
     licensed_states = tuple(code for code in original.territory if code in case.law.profile.member_states)
     if licensed_states and case.office not in original.territory:

@@ -57,7 +57,7 @@ def select_ranking_deals(licence: LicenceDeal, rival: LicenceDeal, profile: Lega
 
 def _extend_notice(deal: Deal, rival: LicenceDeal, ranking_deal: Deal) -> Deal:
     """Count notice of a sub-licence as notice of the head licence by which it ranks."""
-    return replace(deal, knew_of=ranking_deal.reference) if deal.knew_of == rival.deal.reference else deal
+    return replace(deal, notice_of=ranking_deal.reference) if deal.notice_of == rival.deal.reference else deal
 
 
 def list_rival_licences(

@@ -18,7 +18,7 @@ from ipchain.interop.consortium_keys import format_keys_file
 from ipchain.interop.extract_validity import ENDED_STATES, collect_states
 from ipchain.interop.packets import VERBS as LINK_VERBS
 from ipchain.office import certifier
-from ipchain.report.verification import verify_certificate
+from ipchain.report.verification import CERTIFICATE_FIELD_NAMES, verify_certificate
 from ipchain.rights.actions import ALL_VERBS
 from ipchain.rights.legal_profile import Kind, collect_regions
 from ipchain.scenario.data.law_editions import load_profiles_under
@@ -50,9 +50,13 @@ BYTE_CASES = {case["name"]: case for case in vectors()["byte_cases"]}
 WITHOUT_IPCHAIN = "import runpy, sys; sys.modules['ipchain'] = None; runpy.run_path(sys.argv.pop(1), {}, '__main__')"
 
 
+def list_fields(act):
+    return [CERTIFICATE_FIELD_NAMES.get(name, name) for name in act.__struct_fields__]
+
+
 def act_rows():
     for verb, act in ALL_VERBS.items():
-        yield f"| `{verb}` | {act.__struct_config__.tag} | {', '.join(act.__struct_fields__)} |"
+        yield f"| `{verb}` | {act.__struct_config__.tag} | {', '.join(list_fields(act))} |"
 
 
 def written(case, folder):
@@ -345,7 +349,7 @@ def test_the_page_and_the_example_know_every_act():
 
     assert [row for row in act_rows() if row not in page] == []
     assert {verb: act.__struct_config__.tag for verb, act in ALL_VERBS.items()} == example.TAGS
-    assert all(" ".join(ALL_VERBS[verb].__struct_fields__).startswith(read) for verb, read in example.FIELDS.items())
+    assert all(" ".join(list_fields(ALL_VERBS[verb])).startswith(read) for verb, read in example.FIELDS.items())
     assert set(LINK_VERBS) == example.LINK_VERBS == {verb for verb in LINK_VERBS if f"`{verb}`" in page}
 
 

@@ -164,9 +164,9 @@ def test_the_second_reading_finds_an_heir_who_is_asked_for_consent(monkeypatch):
     ("office", "notice", "winner"),
     [
         ("GB", {}, "second"),
-        ("GB", {"knew_of": "first"}, "first"),
+        ("GB", {"notice_of": "first"}, "first"),
         ("DE", {}, "first"),
-        ("CH", {"knew_of": "first"}, "first"),
+        ("CH", {"notice_of": "first"}, "first"),
     ],
 )
 def test_of_two_exclusive_licences_one_prevails(office, notice, winner):
@@ -194,7 +194,7 @@ def test_an_exclusive_licence_is_effective_subject_to_an_earlier_non_exclusive_o
 
 
 def test_an_unknown_rank_leaves_open_only_the_licence_that_would_be_excluded():
-    second = license_("second", "GB", "a", "c", exclusive=True, knew_of="first")
+    second = license_("second", "GB", "a", "c", exclusive=True, notice_of="first")
     first = license_("first", "GB", "a", "b", signed="2026-02-03")
     law = without("GB", "registers.patent.rank.knowledge_counts")
     result = run(["GB"], file_right("GB"), {"jump": "2026-06-02"}, second, first, law=law)

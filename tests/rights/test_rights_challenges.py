@@ -225,7 +225,7 @@ def test_a_court_orders_entries_in_the_register_that_it_binds():
             None,
             "is about the right 'm'",
         ),
-        ([act("assign", "from: a, to: b, knew_of: f")], None, "not with 'assign' or"),
+        ([act("assign", "from: a, to: b, notice_of: f")], None, "not with 'assign' or"),
         ([act("assign", "from: a, to: b, consent: [nobody]")], None, "there is no party"),
     ],
 )

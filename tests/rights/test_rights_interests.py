@@ -128,7 +128,7 @@ def double_sale(late_by="30 days", knew=""):
 
 RACE = {"transfer.effect": "race_notice", "transfer.record_within": "3 months"}
 NOTICE = {"transfer.effect": "third_party", "rank.knowledge_counts": "yes"}
-KNEW = ", knew_of: first"
+KNEW = ", notice_of: first"
 
 
 @pytest.mark.slow

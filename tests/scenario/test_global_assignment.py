@@ -77,7 +77,7 @@ def test_two_contracts_of_one_day_leave_the_owner_unknown_where_their_order_deci
 
 @pytest.mark.broad
 def test_a_second_assignee_with_notice_loses_in_the_eu_too():
-    assert find_owners(1, ["EM"], knew_of="sale") == {design: {"EM": sole("Daintree")} for design in EU_RECORDAL_DAY}
+    assert find_owners(1, ["EM"], notice_of="sale") == {design: {"EM": sole("Daintree")} for design in EU_RECORDAL_DAY}
 
 
 @pytest.mark.broad

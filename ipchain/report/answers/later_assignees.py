@@ -249,7 +249,7 @@ def _judge_assignees(
             continue
 
         had_notice = assignee in notice_positions and notice_positions[assignee] <= assignment.position
-        with_notice = replace(assignment, knew_of=dealing.reference if had_notice else "")
+        with_notice = replace(assignment, notice_of=dealing.reference if had_notice else "")
         finding = _choose_finding(law, effect, dealing, with_notice, bindings[assignment.grantor])
         missing_facts = law.list_missing_facts(dealing, assignment) if finding == "unknown" else ()
         if assignee not in rulings:
@@ -270,7 +270,7 @@ def _find_first_notices(
     first_positions: dict[PartyId, int] = {}
     for right in run.law.list_with_divisions(step.right):
         for other in run.requests.list_steps_on(right.id):
-            if isinstance(other.act, Assign | License | Pledge) and other.act.knew_of in contract_ids:
+            if isinstance(other.act, Assign | License | Pledge) and other.act.notice_of in contract_ids:
                 _, grantee = _get_parties(other)
                 position = positions.get(other.id, len(run.requests.entries))  # without an entry, it comes last
                 first_positions[grantee] = min(position, first_positions.get(grantee, position))
@@ -307,8 +307,8 @@ def _choose_finding(
 
 def _judge_by_notice(law: RankingLaw, dealing: Deal, assignment: Deal, winner: Deal) -> Finding:
     """Find out whether notice decided for the `winner`, by ranking again with the assignee's knowledge reversed."""
-    had_notice = assignment.knew_of == dealing.reference
-    opposite = replace(assignment, knew_of="" if had_notice else dealing.reference)
+    had_notice = assignment.notice_of == dealing.reference
+    opposite = replace(assignment, notice_of="" if had_notice else dealing.reference)
     unpublished = replace(dealing, published_on=None)  # so that its entry gives no assumed notice
     winner_otherwise = _find_winner(law, unpublished, opposite)
     if winner is assignment:
@@ -461,7 +461,7 @@ def _build_deal(run: RunFacts, effect: EffectShown, positions: Mapping[str, int]
         contract_on=date.fromisoformat(min([effect.contract_on, *entry_days])),
         has_stated_date=act.signed is not None,
         recorded_on=date.fromisoformat(effect.entered_on) if _is_recorded(effect) else None,
-        knew_of=act.knew_of,
+        notice_of=act.notice_of,
         is_entered=bool(effect.entered_on),
         is_exclusive=isinstance(act, License) and act.exclusive,
         is_succession=isinstance(act, Assign) and act.inherited,

@@ -67,7 +67,7 @@ def _list_notice_changes(run: RunFacts, question: Question, steps: Sequence[Step
     right_ids = dict.fromkeys(step.right for step in steps)
     notices = (notice for right_id in right_ids for notice in list_notices(run, right_id, steps))
     yield from dict.fromkeys(
-        f"{notice.later}.knew_of" if notice.had_notice else f"{notice.later}.knew_of={notice.earlier}"
+        f"{notice.later}.notice_of" if notice.had_notice else f"{notice.later}.notice_of={notice.earlier}"
         for notice in notices
         if not notice.is_assumed
     )

@@ -53,7 +53,7 @@ def describe_change(
 
     events = join_with_and(map(build_event_describer(scenario, names, ignored_ids), change.named_ids))
     first_step = next((step for step in scenario.steps if step.id == change.named_ids[0]), None)
-    if change.key == "knew_of" and first_step is not None:
+    if change.key == "notice_of" and first_step is not None:
         return _describe_notice_change(change, first_step, scenario, names)
     if change.kind == "key":
         event = first_step or next(fault for fault in scenario.faults if fault.id == change.named_ids[0])
@@ -137,7 +137,7 @@ def _describe_notice_change(change: CounterfactualChange, step: Step, scenario: 
     """Describe a change that gives the acquirer in a step notice of an earlier dealing, or takes it away."""
     match step.act:
         case Assign(assignee=acquirer) | License(licensee=acquirer) | Pledge(creditor=acquirer):
-            earlier_dealing = describe_event(change.value or step.act.knew_of, scenario, names)
+            earlier_dealing = describe_event(change.value or step.act.notice_of, scenario, names)
             key = "with-notice" if change.value else "without-notice"
             return _say(key, party=names.party(acquirer), act=earlier_dealing)
     return _describe_key_change(change, describe_event(step.id, scenario, names), step, names)

@@ -12,7 +12,7 @@ from tests.support.wording.sentences import pattern
 
 pytestmark = pytest.mark.slow
 
-KNEW = {"knew_of": "licence"}
+KNEW = {"notice_of": "licence"}
 HALF = {"share": "1/2", "consent": ["bob"]}
 
 

@@ -148,7 +148,7 @@ def test_an_applicant_at_the_epo_is_explained_by_the_day_of_the_request():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("notice", "winner"), [({}, "second"), ({"knew_of": "first"}, "first")])
+@pytest.mark.parametrize(("notice", "winner"), [({}, "second"), ({"notice_of": "first"}, "first")])
 def test_rival_assignments_show_the_notice_that_decides_their_rank(notice, winner):
     terms = {"right": "nova", "at_office": "EM", "from": "Ann"}
     facts = run_steps(

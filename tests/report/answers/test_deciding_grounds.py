@@ -82,7 +82,7 @@ def test_the_deciding_fact_is_named_with_its_article(case, fact, citation):
     [
         ("de-first-contract-wins", ()),
         ("us-first-buyer-in-time", ()),
-        ("us-first-buyer-in-time", [("to: umbra}", "to: umbra, knew_of: first}")]),
+        ("us-first-buyer-in-time", [("to: umbra}", "to: umbra, notice_of: first}")]),
     ],
 )
 def test_notice_is_not_named_where_it_makes_no_difference(case, replacements):
@@ -95,9 +95,9 @@ def test_notice_is_not_named_where_it_makes_no_difference(case, replacements):
 @pytest.mark.parametrize(
     ("case", "change", "finding", "words"),
     [
-        ("em-second-buyer-knew", "second.knew_of", "decides", "Had Umbra not known of"),
-        ("gb-second-buyer-unaware", "second.knew_of=first", "decides", "Had Umbra known of"),
-        ("de-first-contract-wins", "second.knew_of=first", "same", "Had Umbra known of"),
+        ("em-second-buyer-knew", "second.notice_of", "decides", "Had Umbra not known of"),
+        ("gb-second-buyer-unaware", "second.notice_of=first", "decides", "Had Umbra known of"),
+        ("de-first-contract-wins", "second.notice_of=first", "same", "Had Umbra known of"),
     ],
 )
 def test_the_search_for_causes_adds_and_removes_notice(case, change, finding, words):

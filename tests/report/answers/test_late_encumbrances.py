@@ -41,7 +41,7 @@ def test_a_dealing_that_binds_no_owner_is_not_effective_in_any_output(office, ri
 @pytest.mark.parametrize(
     ("office", "sale"),
     [
-        pytest.param("EM", BEFORE_RECORDAL | {"knew_of": "licence"}, id="notice"),
+        pytest.param("EM", BEFORE_RECORDAL | {"notice_of": "licence"}, id="notice"),
         pytest.param("EM", BEFORE_RECORDAL | {"inherited": True}, id="heir"),
         pytest.param("EM", {}, id="bought after the recordal"),
         pytest.param("DE", BEFORE_RECORDAL, id="MarkenG s. 30(5)"),

@@ -41,7 +41,7 @@ def test_each_country_says_whether_the_licence_binds_the_assignee():
 @pytest.mark.parametrize(
     ("steps", "office", "fragments"),
     [
-        ([assign(knew_of="licence")], "GB", [re.compile(f"{BOB_KNEW.pattern} {re.escape(UK_RULE)}")]),
+        ([assign(notice_of="licence")], "GB", [re.compile(f"{BOB_KNEW.pattern} {re.escape(UK_RULE)}")]),
         (
             [assign(inherited=True)],
             "GB",
@@ -54,16 +54,16 @@ def test_each_country_says_whether_the_licence_binds_the_assignee():
                 )
             ],
         ),
-        ([assign(office="JP", knew_of="licence")], "JP", [pattern("law.assignee-free")]),
+        ([assign(office="JP", notice_of="licence")], "JP", [pattern("law.assignee-free")]),
         (
-            [assign(knew_of="licence"), assign("bob", "dan")],
+            [assign(notice_of="licence"), assign("bob", "dan")],
             "GB",
             [BOB_KNEW, pattern("law.assignee-unaware", party="Dan")],
         ),
         ([assign(), assign("bob", "dan")], "GB", [UNAWARE, pattern("law.assignee-after-free")]),
         ([assign(), assign("bob", "dan", inherited=True)], "GB", [UNAWARE, pattern("law.assignee-after-free")]),
         (
-            [assign(), assign("bob", "dan", knew_of="licence")],
+            [assign(), assign("bob", "dan", notice_of="licence")],
             "GB",
             [UNAWARE, pattern("law.assignee-unknown", party="Dan", places="the United Kingdom")],
         ),
@@ -89,12 +89,12 @@ def test_an_unrecorded_licence_binds_by_the_law_of_the_office(steps, office, fra
     ],
 )
 def test_knowledge_counts_only_where_the_law_says_so(assumption, expected):
-    facts = run_dealings(license_to_cleo(), MONTH, assign(knew_of="licence"), assume={"GB": assumption})
+    facts = run_dealings(license_to_cleo(), MONTH, assign(notice_of="licence"), assume={"GB": assumption})
     assert [ground.rpartition("Bob, ")[2] for ground in list_main_grounds_on_assignees(facts, "GB")] == expected
 
 
 def test_an_assignee_with_notice_is_bound_as_an_exception_only_where_the_licence_lacks_recordal():
-    facts = run_dealings(license_to_cleo(), MONTH, assign(knew_of="licence"))
+    facts = run_dealings(license_to_cleo(), MONTH, assign(notice_of="licence"))
     assert list_main_grounds_on_assignees(facts, "GB") == [
         (
             "In the United Kingdom, the licence lacks recordal, but nevertheless binds the later assignee Bob, "
@@ -138,7 +138,7 @@ def draw_dealings(seed):
     steps = [{"register": MARK}, {"extend": {"right": "nova", "at_office": "DE", "to": offices[1:]}}]
     steps += [{"jump": "2 years"}, dealing]
     for assignor, assignee in [("ann", "bob"), ("bob", "dan")][: rng.randint(1, 2)]:
-        details = rng.choice([{}, {}, {"knew_of": "licence"}, {"inherited": True}, {"signed": "2028-03-02"}])
+        details = rng.choice([{}, {}, {"notice_of": "licence"}, {"inherited": True}, {"signed": "2028-03-02"}])
         steps += [MONTH, assign(assignor, assignee, rng.choice(offices), consent=["cleo"], **details)]
         steps += [{"record": {"right": "nova", "at_office": office}} for office in offices if rng.random() < 0.6]
     return run_steps(*steps, rng.choice([MONTH, {"jump": "1 year"}]), offices=offices, parties=PARTIES)
@@ -152,7 +152,7 @@ def test_the_oracle_contradicts_no_claim_on_drawn_assignments(seed):
 
 @pytest.mark.slow
 def test_a_what_if_on_knowledge_says_that_the_assignee_would_be_bound():
-    question = {"legal_effect": "licence", "but_for": ["to-bob.knew_of=licence"]}
+    question = {"legal_effect": "licence", "but_for": ["to-bob.notice_of=licence"]}
     answer = build_answer(run_dealings(license_to_cleo(), MONTH, assign(), ask=question))
     (result,) = lay_out_answer(answer).questions[0].but_for_results
     bound = wording("but-for.would-be-bound", dealing="the licence", party="Bob", places="the United Kingdom")

@@ -72,12 +72,12 @@ def test_a_licence_that_yields_to_an_unaware_assignee_says_so():
 )
 def test_a_what_if_on_notice_says_why_the_answer_stays(kind, subject, reason):
     facts = run_dealings(assign(), license_to_cleo("GB", territory=["GB"]))
-    assert reason.search(state_what_if(facts, kind, subject, "to-bob.knew_of=licence"))
+    assert reason.search(state_what_if(facts, kind, subject, "to-bob.notice_of=licence"))
 
 
 def test_notice_does_not_cure_a_refusal():
     facts = run_dealings(license_to_cleo("GB", territory=["GB"], **{"from": "dan"}), MONTH, assign())
-    what_if = state_what_if(facts, "legal_effect", "licence", "to-bob.knew_of=licence")
+    what_if = state_what_if(facts, "legal_effect", "licence", "to-bob.notice_of=licence")
     assert pattern("but-for.notice-of-refused").search(what_if)
 
 

@@ -687,7 +687,7 @@ def binds_assignee(claim):
     is_dated = any(one.act.signed or one.received_on for one in (step, *sales))
     sales = [sale for sale in sales if sale.act.assignee == party and sale.id in model.entries]
     same_contract = {name for name, other in model.steps.items() if parties(other) == parties(step)}
-    informed = (one for one in model.steps.values() if getattr(one.act, "knew_of", "") in same_contract)
+    informed = (one for one in model.steps.values() if getattr(one.act, "notice_of", "") in same_contract)
     was_told = any(parties(one)[1] == party for one in informed)
 
     def at(office, sale):
@@ -697,7 +697,7 @@ def binds_assignee(claim):
         notice_may_count = rule in {"third_party", "race_notice"} and notice_counts is not False
         is_heir = model.is_corrected and sale.act.inherited
         is_resale = sale.act.assignor != parties(step)[0]
-        had_notice = sale.act.knew_of == step.id
+        had_notice = sale.act.notice_of == step.id
         entry_is_notice = getattr(model.fact(office, "ledger.counts_as_notice"), "value", False)
         may_be_unrecorded = standings != {"yes"} or is_dated
         may_be_unprotected = may_be_unrecorded and not had_notice and not is_heir

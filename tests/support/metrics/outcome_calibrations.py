@@ -164,7 +164,7 @@ OVERTAKEN = {
         write_with_slow_office(SLOW_SALE, resell("territory: [EM]")), [TWO_MORE, expect("assign", EM=NO, JP=60, CN=60)]
     ),
     "a rival with notice splits off a territory first": Case(
-        write_with_slow_office(SLOW_SALE, resell("territory: [EM], knew_of: sale")),
+        write_with_slow_office(SLOW_SALE, resell("territory: [EM], notice_of: sale")),
         [TWO_MORE, expect("assign", EM=0, JP=60, CN=60)],
     ),
     # In each jurisdiction the buyer gets class 25, and loses class 9.
@@ -178,7 +178,7 @@ OVERTAKEN = {
     ),
     # Notice counts at EM only.
     "a rival with notice splits off a class first": Case(
-        write_with_slow_office("id: sale, " + sell(office="JP"), resell("part_of: [9], knew_of: sale"), others="JP"),
+        write_with_slow_office("id: sale, " + sell(office="JP"), resell("part_of: [9], notice_of: sale"), others="JP"),
         [ONE_FILING, expect("assign", EM=NO, JP=0), Expected("assign", 1, [("EM", 60), ("JP", 60), ("JP", NO)])],
     ),
     "a rival takes the very class first": Case(

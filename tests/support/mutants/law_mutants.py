@@ -76,7 +76,7 @@ MUTANTS = (
     _slip("W14", "a discharge ends the interests of all holders", RULES,
           interests.discharge, "(case.office, act.by, None)", "(case.office, interest.holder, None)"),
     _slip("W15", "it does not matter that the second buyer knew of the first", RULES,
-          ranking.RankingLaw._decide, "later.knew_of == earlier.reference", "False"),
+          ranking.RankingLaw._decide, "later.notice_of == earlier.reference", "False"),
     _slip("W31", "a late fee needs no surcharge", RULES,
           duties.Instalment.compute_price, "on <= self.surcharge_free_until", "on <= self.last_day"),
     _slip("W32", "a right lapses on the last day of its grace period", DATES,

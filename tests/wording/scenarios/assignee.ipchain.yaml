@@ -12,6 +12,6 @@ steps:
   - {id: sale, assign: {right: nova, at_office: GB, from: Ann, to: Bob}}
   - {id: late-licence, license: {right: nova, at_office: GB, from: Ann, to: Cleo, territory: [GB]}}
 ask:
-  - {legal_effect: licence, but_for: [sale.knew_of=licence]}
+  - {legal_effect: licence, but_for: [sale.notice_of=licence]}
   - owner: nova
   - outcome: late-licence

@@ -120,7 +120,7 @@ def _note_refused_grant(act: acts.License | acts.Pledge, case: EntryContext) -> 
         name=get_contract_name(case),
         first_request=refiled_grant.first_request if refiled_grant else case.first_request,
         contract_day=act.signed_on if act.signed_on > 0 else case.request_day or case.day,
-        known_rival_reference=act.knew_of,
+        known_rival_reference=act.notice_of,
         terms=list_terms(act),
         stated_day=case.stated_signing_day,
         change_count=len(case.book.owner_changes.get(family_name, ())),

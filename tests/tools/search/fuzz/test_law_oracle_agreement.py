@@ -48,7 +48,7 @@ def test_the_oracle_ranks_pledges_by_their_entry_where_the_law_does(tmp_path):
         "trade-mark",
         "jump: 2027-09-07",
         "id: first, pledge: {right: nova, at_office: EM, from: Ann, to: Bob, signed: 2027-09-07}",
-        "received_on: 2027-09-03, pledge: {right: nova, at_office: EM, from: Ann, to: Cy, knew_of: first}",
+        "received_on: 2027-09-03, pledge: {right: nova, at_office: EM, from: Ann, to: Cy, notice_of: first}",
     )
 
     assert result.ok
