@@ -41,21 +41,21 @@ class TestObservation:
 
     def test_an_office_that_is_cut_off_for_good_and_ends_behind_does_not_pass(self):
         for at in (580, 599):
-            found = judged([*FIRST, *self.FOR_GOOD, *blocks((at, "EM", 2), (at, "RU", 2))], "same_ledger")
+            found = judged([*FIRST, *self.FOR_GOOD, *blocks((at, "EM", 2), (at, "RU", 2))], "converged")
             assert (found.finding, found.observed.key) == (UNTESTED, "eventually.behind")
 
     def test_the_connected_offices_pass_with_a_block_in_transit(self):
         later = blocks((580, "EM", 2), (580, "RU", 2), (599, "EM", 3))
-        assert judged([*FIRST, *self.FOR_GOOD, *later], "same_ledger", offices=("EM", "RU")).finding is HOLDS
+        assert judged([*FIRST, *self.FOR_GOOD, *later], "converged", offices=("EM", "RU")).finding is HOLDS
 
     def test_a_block_in_transit_may_take_as_long_as_is_usual_in_the_run(self):
         last = blocks((590, "EM", 3), (590, "RU", 3))
         for arrival, finding in ((101, UNTESTED), (108, HOLDS)):
             earlier = blocks((100, "EM", 2), (100, "RU", 2), (arrival, "AU", 2))
-            assert judged([*FIRST, *earlier, *last], "same_ledger").finding is finding
+            assert judged([*FIRST, *earlier, *last], "converged").finding is finding
 
     def test_an_office_that_is_down_throughout_is_not_observed(self):
-        found = judged([*FIRST, *self.FOR_GOOD, (570 * SECOND, OfficeStopped("AU", 0))], "same_ledger")
+        found = judged([*FIRST, *self.FOR_GOOD, (570 * SECOND, OfficeStopped("AU", 0))], "converged")
         assert (found.finding, found.observed.key) == (UNTESTED, "eventually.down")
 
     def test_a_leader_from_before_a_permanent_fault_must_last_to_the_end(self):
@@ -64,53 +64,53 @@ class TestObservation:
         assert judged([*records, (575 * SECOND, SteppedDown("EM", 1, "no-quorum"))], "leader").finding is BROKEN
 
     def test_the_end_of_a_permanent_fault_opens_no_window(self):
-        found = judged([*FIRST, *self.FOR_GOOD], "same_ledger", after="cut")
+        found = judged([*FIRST, *self.FOR_GOOD], "converged", after="cut")
         assert (found.finding, found.observed.key) == (UNTESTED, "never-ended")
 
 
 class TestSameLedger:
     def test_offices_that_agree_in_time_hold_with_the_time_it_took(self):
-        found = judged([*CUT, *blocks((220, "AU", 2))], "same_ledger", after="cut", within_us=30 * SECOND)
+        found = judged([*CUT, *blocks((220, "AU", 2))], "converged", after="cut", within_us=30 * SECOND)
         assert found.finding is HOLDS
         assert found.observed == wording(
-            "observed.observed:eventually.same_ledger", took="20 s", allowed=wording("observed.allowed", within="30 s")
+            "observed.observed:eventually.converged", took="20 s", allowed=wording("observed.allowed", within="30 s")
         )
 
     def test_too_late_is_flagged_at_the_bound_with_the_office_that_was_last(self):
-        found = judged([*CUT, *blocks((241, "AU", 2))], "same_ledger", after="cut", within_us=30 * SECOND)
+        found = judged([*CUT, *blocks((241, "AU", 2))], "converged", after="cut", within_us=30 * SECOND)
         assert (found.finding, found.first_bad_at, found.offices) == (BROKEN, 230 * SECOND, ("AU",))
         assert found.observed == wording(
-            "observed.observed:eventually.same_ledger", took="41 s", allowed=wording("observed.allowed", within="30 s")
+            "observed.observed:eventually.converged", took="41 s", allowed=wording("observed.allowed", within="30 s")
         )
 
     def test_an_office_that_never_agrees_is_flagged_and_not_tested_while_there_is_time(self):
-        assert judged(CUT, "same_ledger", after="cut").offices == ("AU",)
-        assert judged(CUT, "same_ledger", after="cut", within_us=30 * SECOND).finding is BROKEN
-        assert judged(CUT, "same_ledger", after="cut", within_us=30 * SECOND, end=220).finding is UNTESTED
+        assert judged(CUT, "converged", after="cut").offices == ("AU",)
+        assert judged(CUT, "converged", after="cut", within_us=30 * SECOND).finding is BROKEN
+        assert judged(CUT, "converged", after="cut", within_us=30 * SECOND, end=220).finding is UNTESTED
 
     def test_blocks_made_final_meanwhile_are_not_waited_for(self):
         records = [*CUT, *blocks((210, "EM", 3), (220, "AU", 2), (235, "AU", 3), (235, "RU", 3))]
-        assert judged(records, "same_ledger", after="cut", within_us=30 * SECOND).finding is HOLDS
+        assert judged(records, "converged", after="cut", within_us=30 * SECOND).finding is HOLDS
 
     def test_different_blocks_are_flagged_however_high_they_are(self):
         records = [*CUT, (220 * SECOND, block("AU", 2, name="fork"))]
-        found = judged(records, "same_ledger", after="cut", within_us=30 * SECOND)
+        found = judged(records, "converged", after="cut", within_us=30 * SECOND)
         assert (found.finding, found.first_bad_at) == (BROKEN, 220 * SECOND)
 
     def test_other_offices_are_not_looked_at(self):
-        assert judged(CUT, "same_ledger", offices=("EM", "RU"), after="cut").finding is HOLDS
+        assert judged(CUT, "converged", offices=("EM", "RU"), after="cut").finding is HOLDS
 
     def test_without_after_it_begins_when_the_last_fault_ended(self):
-        assert judged([*CUT, *blocks((220, "AU", 2))], "same_ledger").observed == "converged after 20 s"
-        assert judged(FIRST, "same_ledger").observed == "converged after 1 s"
+        assert judged([*CUT, *blocks((220, "AU", 2))], "converged").observed == "converged after 20 s"
+        assert judged(FIRST, "converged").observed == "converged after 1 s"
 
     def test_an_empty_ledger_or_a_fault_that_never_came_is_no_test(self):
-        assert judged([], "same_ledger").finding is UNTESTED
-        assert judged(FIRST, "same_ledger", after="cut").observed == "cut never happened"
+        assert judged([], "converged").finding is UNTESTED
+        assert judged(FIRST, "converged", after="cut").observed == "cut never happened"
 
     def test_what_an_office_brings_back_from_its_disk_counts(self):
         records = [*CUT, (210 * SECOND, started("AU", 2, again=True))]
-        assert judged(records, "same_ledger", after="cut", within_us=30 * SECOND).finding is HOLDS
+        assert judged(records, "converged", after="cut", within_us=30 * SECOND).finding is HOLDS
 
 
 class TestEntry:
@@ -208,22 +208,22 @@ class TestItMustLast:
     AGREED = (*CUT, *blocks((201, "AU", 2)))
     LOST = (*AGREED, (202 * SECOND, started("AU", 1, again=True)))
 
-    def same_ledger(self, *records):
-        return judged(records, "same_ledger", after="cut", within_us=30 * SECOND)
+    def converged(self, *records):
+        return judged(records, "converged", after="cut", within_us=30 * SECOND)
 
     def test_blocks_that_a_restart_loses_count_from_when_they_are_back(self):
-        assert (self.same_ledger(*self.LOST).finding, self.same_ledger(*self.LOST).offices) == (BROKEN, ("AU",))
-        assert self.same_ledger(*self.LOST, *blocks((220, "AU", 2))).observed.arguments["took"] == 20 * SECOND
-        assert self.same_ledger(*self.LOST, *blocks((240, "AU", 2))).finding is BROKEN
+        assert (self.converged(*self.LOST).finding, self.converged(*self.LOST).offices) == (BROKEN, ("AU",))
+        assert self.converged(*self.LOST, *blocks((220, "AU", 2))).observed.arguments["took"] == 20 * SECOND
+        assert self.converged(*self.LOST, *blocks((240, "AU", 2))).finding is BROKEN
 
     def test_an_office_that_stops_following_is_flagged(self):
-        found = self.same_ledger(*self.AGREED, *blocks((300, "EM", 3), (300, "RU", 3)))
+        found = self.converged(*self.AGREED, *blocks((300, "EM", 3), (300, "RU", 3)))
         assert (found.finding, found.offices) == (BROKEN, ("AU",))
-        assert self.same_ledger(*self.AGREED, *blocks((599, "EM", 3))).finding is HOLDS
+        assert self.converged(*self.AGREED, *blocks((599, "EM", 3))).finding is HOLDS
 
     def test_what_a_later_fault_does_is_not_held_against_it(self):
         later = (*fault("disk", 300, 310), (310 * SECOND, started("AU", 1, again=True)), *blocks((320, "EM", 3)))
-        assert self.same_ledger(*self.AGREED, *later).finding is HOLDS
+        assert self.converged(*self.AGREED, *later).finding is HOLDS
 
     def test_a_leader_that_steps_down_at_once_does_not_count(self):
         brief = [(5 * SECOND, LeaderChosen("AU", 1)), (6 * SECOND, SteppedDown("AU", 1, "no-quorum"))]
@@ -236,7 +236,7 @@ def test_checks_that_share_a_run_see_only_the_forks_among_their_own_offices():
     folds = Folds()
     both, others = (
         EventuallyChecker(
-            Expectation("it", "eventually", Eventually("same_ledger", at, ""), "must", "", "", "", 1), folds
+            Expectation("it", "eventually", Eventually("converged", at, ""), "must", "", "", "", 1), folds
         )
         for at in (("AU", "EM"), ("EM", "RU"))
     )

@@ -78,10 +78,10 @@ def test_eventually_is_not_judged_before_a_permanent_fault():
     assert_verdicts(
         SALE + "faults: [{id: cut, at: 10 s, partition: {isolate: US}}]\n",
         {
-            "eventually: {same_ledger: all}": "eventually.behind",
-            "eventually: {same_ledger: all}, after: cut starts": "eventually.behind",
-            "eventually: {same_ledger: all}, after: cut ends": "never-ended",
-            "eventually: {same_ledger: [EM, GB, JP]}": HOLDS,
+            "eventually: {converged: all}": "eventually.behind",
+            "eventually: {converged: all}, after: cut starts": "eventually.behind",
+            "eventually: {converged: all}, after: cut ends": "never-ended",
+            "eventually: {converged: [EM, GB, JP]}": HOLDS,
             "eventually: {entry: filing}": HOLDS,
             "eventually: {entry: sale}": BROKEN,
             "eventually: {leader: any}": HOLDS,
@@ -100,7 +100,7 @@ def test_what_was_over_before_the_window_is_not_tested():
             "outcome: {step: sale, is: final}, after: filing ends": HOLDS,
             "eventually: {entry: sale}, after: outage ends": "before-window",
             "eventually: {entry: sale}, after: sale ends": HOLDS,
-            "eventually: {same_ledger: all}, after: outage ends": HOLDS,
+            "eventually: {converged: all}, after: outage ends": HOLDS,
         },
     )
 

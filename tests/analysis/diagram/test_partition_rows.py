@@ -16,7 +16,7 @@ consensus: {model: raft, first_leader: QM}
 duration: 6 s
 load: [{register: {kind: trade-mark}, at_offices: [QM], rate: 2 / s, model: evenly-spaced}]
 faults: [{id: cut, at: 2 s, partition: {from: [QM, QN], to: [QO]}}]
-expect: [{eventually: {same_ledger: all}, after: cut starts, within: 2 s}]
+expect: [{eventually: {converged: all}, after: cut starts, within: 2 s}]
 """
 
 

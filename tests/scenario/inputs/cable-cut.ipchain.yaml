@@ -128,7 +128,7 @@ expect:
     workstream: regulation
 
   - id: registers-agree-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: cable-cut ends
     within: 30 s
     workstream: technical-standards

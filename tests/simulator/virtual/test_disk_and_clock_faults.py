@@ -51,7 +51,7 @@ def leaders(played):
     return [event.office for _, event in events(played, "LeaderChosen")]
 
 
-def same_ledger(played):
+def converged(played):
     return len({host.office.head for host in played.hosts.values()}) == 1
 
 
@@ -71,7 +71,7 @@ def test_members_of_pbft_sign_nothing_from_a_time_that_has_not_come_and_replace_
 
     assert leaders(right) == [first]
     assert (len(set(leaders(wrong))) > 1) is is_replaced
-    assert same_ledger(wrong)
+    assert converged(wrong)
 
 
 def test_small_errors_of_every_clock_change_no_leader():
@@ -83,7 +83,7 @@ def test_small_errors_of_every_clock_change_no_leader():
     played.run()
 
     assert len(leaders(played)) == 1
-    assert same_ledger(played)
+    assert converged(played)
 
 
 def test_an_office_uses_one_clock_for_requests_and_messages():
@@ -93,4 +93,4 @@ def test_an_office_uses_one_clock_for_requests_and_messages():
     played.run()
 
     assert all(not host.office.count_pending_entries() for host in played.hosts.values())
-    assert same_ledger(played)
+    assert converged(played)

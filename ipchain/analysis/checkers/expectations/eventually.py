@@ -1,9 +1,9 @@
 """`eventually`: checks that a condition becomes true between the start of the check and `within`.
 
-The check starts at `after`. Without it, `entry` starts when its step is due, `leader` with the run, and `same_ledger`
+The check starts at `after`. Without it, `entry` starts when its step is due, `leader` with the run, and `converged`
 when the last fault ended, or with the run. If a permanent fault begins later, both start with that fault.
 
-- `same_ledger`: all named offices reach the greatest height that any of them had at the start (at least 1), with equal
+- `converged`: all named offices reach the greatest height that any of them had at the start (at least 1), with equal
   blocks.
 - `entry`: the step's entry took effect, and all named offices hold its block.
 - `evidence`: enough offices hold evidence of the offence against the accused office.
@@ -11,7 +11,7 @@ when the last fault ended, or with the run. If a permanent fault begins later, b
   ends, because a fault may just have cut off its followers. A target of the fault in `after ... starts` does not count.
 
 The condition must last until the next fault begins or the run ends. Blocks that an office loses in a restart count only
-from when it has them again. Under `same_ledger`, no office may by then lag by more than `within` (60 s without it). A
+from when it has them again. Under `converged`, no office may by then lag by more than `within` (60 s without it). A
 new leader must stay until `within` is over or its turn ends. Without `after` and `within`, a permanent fault does not
 excuse a condition that ceases to be true.
 
@@ -115,11 +115,11 @@ class LedgerHistory(BulkFold):
         """Find the first two blocks of these offices that differ at one height. Return None if there is no fork."""
         office_set = frozenset(offices)
         if office_set not in self._forks:
-            same_ledger = AgreementGuarantee()
+            converged = AgreementGuarantee()
             for now, event in self._records:
                 if type(event) is BlockCommitted and event.office in office_set:
-                    same_ledger.observe(now, event)
-            self._forks[office_set] = same_ledger.tally.first_violation
+                    converged.observe(now, event)
+            self._forks[office_set] = converged.tally.first_violation
         return self._forks[office_set]
 
 
@@ -147,7 +147,7 @@ class EventuallyChecker:
         folds = folds or private_folds
         self._classifier = WaitClassifier(folds.scenario)
         self._timeline = folds.get_or_create(DisturbanceTimeline)
-        self._ledgers = folds.get_or_create(LedgerHistory) if condition in {"same_ledger", "entry"} else LedgerHistory()
+        self._ledgers = folds.get_or_create(LedgerHistory) if condition in {"converged", "entry"} else LedgerHistory()
         self._heights = self._ledgers.heights
         self._leadership = folds.get_or_create(Leadership) if condition == "leader" else Leadership()
         self._evidence_since: dict[OfficeId, Micros] = {}
@@ -199,7 +199,7 @@ class EventuallyChecker:
             assert isinstance(refusal, EntryExecuted)
             observed = observation_sentence("observed:eventually.refused", reason=refusal.reason, at=refused_at)
             return CheckResult(Finding.DOES_NOT_HOLD, observed, 1, refused_at, (refusal.office,), (self._refusal,))
-        if check.what == "same_ledger" and not self._heights.find_max_height(end):
+        if check.what == "converged" and not self._heights.find_max_height(end):
             return build_untested_result(observation_sentence("never-committed"))
 
         reached_at, offices = self._find_when_true(start, end)
@@ -240,7 +240,7 @@ class EventuallyChecker:
             return 0
 
         permanent_fault_start = self._timeline.find_last_permanent_fault() or 0
-        if self._check.what == "same_ledger":
+        if self._check.what == "converged":
             return max(permanent_fault_start, self._timeline.find_last_fault_end() or 0)
         return permanent_fault_start
 
@@ -251,7 +251,7 @@ class EventuallyChecker:
         if self._check.what == "evidence":
             return self._find_when_proven(start)
 
-        if self._check.what == "same_ledger":
+        if self._check.what == "converged":
             height = max(1, *(self._heights.find_office_height(office, start) for office in self._check.offices))
         elif self._entry is not None:
             height = self._get_entry_height()
@@ -279,10 +279,10 @@ class EventuallyChecker:
         return min(disturbances, default=end + 1) - 1
 
     def _check_keeps_up(self, start: Micros, reached_at: Micros, end: Micros) -> CheckResult | None:
-        """Return a failure of `same_ledger` if an office agreed at first but then fell behind; otherwise None."""
+        """Return a failure of `converged` if an office agreed at first but then fell behind; otherwise None."""
         calm_end = self._find_calm_end(start, reached_at, end)
         reference_time = calm_end - (self._expectation.within_us or RECOVERY_BOUND_US)
-        if self._check.what != "same_ledger" or reference_time < reached_at:
+        if self._check.what != "converged" or reference_time < reached_at:
             return None
 
         offices = self._check.offices
@@ -302,7 +302,7 @@ class EventuallyChecker:
 
     def _check_offices_ran(self, start: Micros) -> CheckResult | None:
         """Return a not-tested result if an office whose ledger is checked was down from `start` on; otherwise None."""
-        if self._check.what not in {"same_ledger", "entry"}:
+        if self._check.what not in {"converged", "entry"}:
             return None
         down_since_us = self._timeline.down_since_us
         stopped = tuple(
@@ -331,13 +331,13 @@ class EventuallyChecker:
         return build_untested_result(observation_sentence("before-window", at=true_since, since=start))
 
     def _check_final_lag(self, start: Micros, reached_at: Micros, end: Micros) -> CheckResult | None:
-        """Return a not-tested result if `same_ledger` must last to the end, and an office is behind then.
+        """Return a not-tested result if `converged` must last to the end, and an office is behind then.
 
         Under load some block is always in transit. It may take `within` (or else ordinary latency), or twice as long as
         the slowest since `start`. Under a permanent fault it is excused only if another block has reached all offices
         since `start`.
         """
-        if self._check.what != "same_ledger" or self._find_calm_end(start, reached_at, end) < end:
+        if self._check.what != "converged" or self._find_calm_end(start, reached_at, end) < end:
             return None
         final_heights = {office: self._heights.find_office_height(office, end) for office in self._check.offices}
         common_height = min(final_heights.values())

@@ -30,7 +30,7 @@ faults:
     crash: EM
 expect:
   - id: same-ledger-again
-    eventually: {same_ledger: all}
+    eventually: {converged: all}
     after: em-down ends
     within: 60 s
     workstream: technical-standards
