@@ -91,7 +91,7 @@ class MarkIndex:
             designation = right.find_designation(office)
             if designation is None:
                 return None
-            return right.find_inherited_rank_date(designation.ranks_from, nice_class) or designation.asked_on
+            return right.find_inherited_rank_date(designation.priority_date, nice_class) or designation.asked_on
         if right.basis is not None or part.route:
             return right.find_rank_date(part, nice_class)
 

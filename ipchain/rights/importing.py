@@ -222,7 +222,7 @@ def _check_territory_and_licences(holding: Holding, case: RuleContext) -> str:
 
 
 def _check_particulars(particulars: Particulars, holding: Holding) -> str:
-    days = (particulars.ranks_from, *(pledge.entered_on for pledge in particulars.pledges))
+    days = (particulars.priority_date, *(pledge.entered_on for pledge in particulars.pledges))
     if not all(0 <= day <= _LAST_ORDINAL for day in days):
         return "date-impossible"
     if not all(pledge.pledgee for pledge in particulars.pledges):
@@ -235,9 +235,9 @@ def _check_particulars(particulars: Particulars, holding: Holding) -> str:
 
 def _add_particulars(right: Right, particulars: Particulars, case: RuleContext) -> Right:
     """Add the priority, the pledges and the basic mark to a newly imported right."""
-    if particulars.ranks_from:
+    if particulars.priority_date:
         basis = EarlierRightClaim(
-            "priority", particulars.priority_of, date.fromordinal(particulars.ranks_from), right.nice_classes
+            "priority", particulars.priority_of, date.fromordinal(particulars.priority_date), right.nice_classes
         )
         right = replace(right, priority_of=particulars.priority_of, basis=basis)
 

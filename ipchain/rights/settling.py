@@ -28,7 +28,7 @@ class LifeCycleView(Struct, frozen=True):
     no stated end. `source` and `confidence` say what that law rests on. `protected_on` and `settled_on` are None until
     that has happened. `opposition_phase` is the phase in which the right was opposed (`pending` or `protected`), or
     empty if it never was.
-    Since the edition 2027-01 there are also `ranks_from`, the `route` by which the right rests on the earlier right
+    Since the edition 2027-01 there are also `priority_date`, the `route` by which the right rests on the earlier right
     `basis`, and the reason code of a failed claim.
     """
 
@@ -45,7 +45,7 @@ class LifeCycleView(Struct, frozen=True):
     protected_on: date | None
     settled_on: date | None
     opposition_phase: str
-    ranks_from: date | None = None
+    priority_date: date | None = None
     route: str = ""
     basis: str = ""
     claim_failure_reason: str = ""

@@ -37,13 +37,13 @@ def judge_transformation(
     has_live_part = part is not None and part.is_live
     if designation is not None and designation.route == "madrid" and not has_live_part:
         designated_on = designation.asked_on
-        priority_date = designation.ranks_from
+        priority_date = designation.priority_date
         cancellations = _find_cancellations(
             earlier_right, basic_right, dict(earlier_right.cancelled_classes), case.today
         )
     elif part is not None and part.route == "madrid":
         designated_on = part.filed_on
-        priority_date = part.ranks_from
+        priority_date = part.priority_date
         # A part that has ended for a reason of its own is not affected by later cancellations.
         has_ceased = part.status_history[-1] == earlier_right.find_cessation(case.today)
         is_affected = part.is_live or has_ceased or earlier_right.has_fallen_with_last_class(part)
@@ -72,11 +72,11 @@ def judge_transformation(
     if period.is_over(case.today):
         return Refused("route-closed", period)
 
-    ranks_from = max(
+    rank_date = max(
         earlier_right.find_inherited_rank_date(priority_date, nice_class) or designated_on
         for nice_class in classes or (None,)
     )
-    return EarlierRightClaim("transformation", earlier_right.id, ranks_from, classes), period
+    return EarlierRightClaim("transformation", earlier_right.id, rank_date, classes), period
 
 
 def _limit_to_registration(cancellations: dict[int, date], cessation: StatusChange | None) -> dict[int, date]:

@@ -125,7 +125,7 @@ def observe(story, *, is_dated, seed=1):
         days = (submission_days.get(step_id), step.decided_on)
         steps[step_id] = (step.outcome, step.reason, *map(str, days))
     for right in facts.names.filings:
-        steps[right] = reply_to(facts, Question("ranks_from", right=right)).value
+        steps[right] = reply_to(facts, Question("priority_date", right=right)).value
     steps["owner"] = reply_to(facts, Question("owner", right="nova")).value
     violations = [verdict.id for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD]
     return steps, violations

@@ -222,7 +222,7 @@ def test_a_designation_has_the_priority_of_the_answer(run_and_export, name):
     exports = run_and_export("IB, FR, GB, JP, US", *steps)
 
     row = exports.rows["JP"]
-    assert (row["priority_date"] or row["filed"]) == exports.result.ask("ranks_from", "nova", at_office="JP").value[
+    assert (row["priority_date"] or row["filed"]) == exports.result.ask("priority_date", "nova", at_office="JP").value[
         "day"
     ]
     assert (row["priority"], row["priority_date"]) == (first_filing, "2026-02-02" if first_filing else None)

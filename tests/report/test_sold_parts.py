@@ -82,7 +82,7 @@ FALSE = (
     "last_day: 2037-03-03, at_offices: [JP]",
 )
 OTHER_CHECKS = (
-    "ranks_from: {right: nova, at_office: JP, day: 2027-03-02}",
+    "priority_date: {right: nova, at_office: JP, day: 2027-03-02}",
     "owed: {right: nova, by: Dee, to: Cy, exactly: 9 EUR}",
 )
 

@@ -222,7 +222,7 @@ def test_the_eu_right_answers_for_a_member_state_without_a_national_right():
         "EM, DE, CH",
         steps,
         *(f"status: {{right: m, at_office: {state}}}" for state in ("DE", "ES", "CH")),
-        *(f"{kind}: {{right: m, at_office: DE}}" for kind in ("owner", "ranks_from")),
+        *(f"{kind}: {{right: m, at_office: DE}}" for kind in ("owner", "priority_date")),
         *(f"legal_effect: {{of: {step}, at_office: ES}}" for step in ("sale", "french")),
     ).questions
 
@@ -346,7 +346,7 @@ def claim(office, more=""):
     ids=["assigned afterwards", "assigned before", "with consent", "presumed"],
 )
 def test_co_owners_hold_the_priority_together(steps, day):
-    holds("US, GB, EP", [*CO_OWNED, *steps], f"ranks_from: {{right: n, day: {day}}}")
+    holds("US, GB, EP", [*CO_OWNED, *steps], f"priority_date: {{right: n, day: {day}}}")
 
 
 def buy_out(signed, details="share: 50 %", parties="from: b, to: a"):
@@ -370,8 +370,8 @@ CLAIM_OF_BUYER = [filed("US", owner="b", kind="patent"), "jump: 2026-09-08", cla
     ids=["co-owner", "buyer", "signed afterwards", "part of the share", "to a third party", "late claim"],
 )
 def test_an_assignment_that_was_signed_before_the_filing_leaves_the_rank_unknown(steps, is_unknown):
-    check = "id: rank, ranks_from: {right: n, day: 2026-01-13}"
-    text = text_of("US, GB", steps, [check], law=LAW, more="\nask: [{ranks_from: n}]")
+    check = "id: rank, priority_date: {right: n, day: 2026-01-13}"
+    text = text_of("US, GB", steps, [check], law=LAW, more="\nask: [{priority_date: n}]")
     result = ipchain.run(ipchain.load_text(text), keep_messages=False)
     (question,) = result.answer.questions
     (verdict,) = (verdict for verdict in run(parse(text, "story")[0], measured=False).verdicts if verdict.id == "rank")
@@ -389,8 +389,10 @@ def test_a_restoration_does_not_cure_the_claim_of_one_co_owner():
 @pytest.mark.slow
 def test_without_the_rule_on_co_owners_the_rank_is_not_known():
     law = law_with("GB", "registers.patent.priority.co_owners")
-    (question,) = answer_of("US, GB", [*CO_OWNED, claim("GB")], "ranks_from: n", law=law).questions
-    text = text_of("US, GB", [*CO_OWNED, claim("GB")], ["id: rank, ranks_from: {right: n, day: 2026-01-13}"], law=law)
+    (question,) = answer_of("US, GB", [*CO_OWNED, claim("GB")], "priority_date: n", law=law).questions
+    text = text_of(
+        "US, GB", [*CO_OWNED, claim("GB")], ["id: rank, priority_date: {right: n, day: 2026-01-13}"], law=law
+    )
     (verdict,) = (verdict for verdict in run(parse(text, "story")[0], measured=False).verdicts if verdict.id == "rank")
 
     assert question.value == "unknown"
@@ -407,7 +409,7 @@ def test_without_the_rule_on_co_owners_the_rank_is_not_known():
     ("question", "last_day"),
     [
         ("status: {right: m, at_office: GB}", "14 August 2028"),
-        ("ranks_from: {right: m, at_office: US}", "13 July 2028"),
+        ("priority_date: {right: m, at_office: US}", "13 July 2028"),
         ("owner: {right: m, at_office: GB}", "14 August 2028"),
     ],
 )

@@ -35,7 +35,7 @@ def status(harness, day, at):
 
 
 def rank(harness, name, at):
-    return harness.registers.build_status_history(name, at, harness.today).ranks_from
+    return harness.registers.build_status_history(name, at, harness.today).priority_date
 
 
 @pytest.mark.parametrize(("code", "provoke"), REASONS)

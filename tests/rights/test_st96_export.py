@@ -140,7 +140,7 @@ def test_an_import_without_particulars_keeps_its_bytes():
 
 @pytest.mark.parametrize(
     ("changed", "reason"),
-    [({"ranks_from": -1}, "date-impossible"), ({"basic_mark": "a"}, "route-not-offered"),
+    [({"priority_date": -1}, "date-impossible"), ({"basic_mark": "a"}, "route-not-offered"),
      ({"licence_goods": ((46,),)}, "class-unknown")],
 )  # fmt: skip
 def test_impossible_particulars_are_refused(changed, reason):
@@ -213,7 +213,7 @@ def test_priorities_pledges_and_basic_marks_count_in_the_next_scenario(tmp_path)
     more = """\
   - {id: gone, surrender: {right: DE-301, at_office: DE, consent: [bank, ben]}}
 expect:
-  - ranks_from: {right: DE-301, day: 2026-01-13}
+  - priority_date: {right: DE-301, day: 2026-01-13}
   - at_end: {right: JP-NOVA, status: cancelled, at_offices: [JP]}
 """
     (tmp_path / "second.ipchain.yaml").write_text(SECOND)

@@ -23,7 +23,7 @@ def story(*steps: str, more: str = "consensus: hub\n") -> str:
 
 def play(text: str, tmp_path, **days: str):
     """Plays the story, and asserts the day from which each of these rights ranks."""
-    expect = "".join(f"  - ranks_from: {{right: {right}, day: {day}}}\n" for right, day in days.items())
+    expect = "".join(f"  - priority_date: {{right: {right}, day: {day}}}\n" for right, day in days.items())
     path = tmp_path / "story.ipchain.yaml"
     path.write_text(f"{text}expect:\n{expect}")
     result = ipchain.run(path)

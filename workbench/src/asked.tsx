@@ -121,7 +121,7 @@ function QuestionSlot({
     story.edit(withProseUpdated(edited, story));
   };
   const right = story.latest?.answer.rights.find(({ id }) => id === slots.right);
-  const origin = kind.key === "ranks_from" && name === "at_office" && right && officeName(story.data, right.office);
+  const origin = kind.key === "priority_date" && name === "at_office" && right && officeName(story.data, right.office);
   const placeholder = origin || say(`any-${name}`);
   const offered = listOptions(story, key.shape, listAllowedVerbs(kind))?.map((option) => {
     const row = key.shape.is === "scalar" && key.shape.kind === "step" && findRow(story.latest, option.value);
@@ -156,7 +156,7 @@ function QuestionSlot({
       <OfficeSlot {...{ label, options, about, onPick }} shown={value ? officeName(story.data, value) : placeholder} />
     );
   }
-  const words = name === "right" && kind.key === "ranks_from" && right?.words;
+  const words = name === "right" && kind.key === "priority_date" && right?.words;
   return <Select label={label} value={value} options={options} shown={shown ?? (words || undefined)} onPick={pick} />;
 }
 

@@ -156,7 +156,7 @@ class RequestJudge:
     # ---- filings that claim priority ---------------------------------------------------------------
 
     def _judge_priority_filing(self, request: Request) -> Attempt:
-        """Judge the filing as the questions `status` and `ranks_from` do, but regardless of its later end."""
+        """Judge the filing as the questions `status` and `priority_date` do, but regardless of its later end."""
         law = self._law
         office = request.office
         if office == INTERNATIONAL_BUREAU or request.outcome in {"", "refused"}:

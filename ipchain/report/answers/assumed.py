@@ -37,7 +37,7 @@ _PATHS_BY_SUBJECT: Final[Mapping[str, str]] = {
     "extend": _LIFE_CYCLE,
     "settles": _LIFE_CYCLE,
     "status": rf"{_LIFE_CYCLE}|duties|challenges|restoration|surrender",
-    "ranks_from": r"priority|member|^pct|calendar",
+    "priority_date": r"priority|member|^pct|calendar",
     "owed": r"duties|^fees|royalties|sublicence_survives|calendar",
     # Any fact can bear on an outcome, except the ledger's settings and the rules on an act's effect and its date.
     "outcome": r"^(?!ledger)(?!.*(effect|recordal_from))",

@@ -52,7 +52,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.facts.stalls import list_undecided_requests
 
 _TOPIC_BY_QUESTION_KIND: Final[dict[QuestionKind, Topic]] = {
-    "ranks_from": "priority",
+    "priority_date": "priority",
     "settles": "status",
     "legal_effect": "effect",
     "confidential": "secret",

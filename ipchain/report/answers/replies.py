@@ -34,7 +34,7 @@ from ipchain.simulator.facts.run_facts import RunFacts
 _ANSWER_FUNCTIONS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], QuestionReply]]] = {
     "owner": on_rights.answer_owner,
     "status": on_rights.answer_status,
-    "ranks_from": on_rights.answer_ranks_from,
+    "priority_date": on_rights.answer_priority_date,
     "settles": on_rights.answer_settles,
     "legal_effect": on_rights.answer_legal_effect,
     "owed": on_rights.answer_owed,

@@ -72,9 +72,9 @@ def _describe_lost_priority(run: RunFacts, step: Step, change: RightChange) -> I
     if final_basis is not None and not final_basis.failure_reason:
         yield answer_clause("line-priority-restored", code=reason)
     else:
-        ranks_from = right.find_rank_date(right.parts[0])
+        priority_date = right.find_rank_date(right.parts[0])
         yield legal_clause(
-            "line-priority-lost", code=reason, reason=describe_reason_code(reason), day=format_date(ranks_from)
+            "line-priority-lost", code=reason, reason=describe_reason_code(reason), day=format_date(priority_date)
         )
 
     for grounds in find_grounds_by_office(run, step).values():

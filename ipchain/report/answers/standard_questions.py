@@ -16,7 +16,7 @@ from ipchain.scenario.sections.questions import Question, QuestionKind
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY, Simple, Step
 from ipchain.simulator.facts.run_facts import RunFacts
 
-QUESTION_KINDS_ON_RIGHTS: Final[tuple[QuestionKind, ...]] = ("owner", "status", "ranks_from")
+QUESTION_KINDS_ON_RIGHTS: Final[tuple[QuestionKind, ...]] = ("owner", "status", "priority_date")
 
 _GENERATED_ID: Final = re.compile(r"step-\d+(-x)*(-part-\d+)?")
 """Matches an id that the loader generated. A stored scenario does not say which ids its author wrote."""

@@ -59,7 +59,7 @@ class OfficeAnswer(Struct, frozen=True):
 
     text: LocalizedText = field(name="said")
     is_unverified: bool = False
-    ranks_from: Annotated[date | None, Meta(description="of a right that ranks before its filing there")] = None
+    priority_date: Annotated[date | None, Meta(description="of a right that ranks before its filing there")] = None
 
 
 class ExtraBar(Struct, frozen=True):
@@ -253,7 +253,7 @@ class SubjectChooser:
         handlers = {
             "owner": self._answer_owner,
             "status": self._answer_status,
-            "ranks_from": self._answer_ranks_from,
+            "priority_date": self._answer_priority_date,
             "settles": self._answer_settles,
         }
         if kind in handlers and self._rights[0] in self._run_as_of.law.state.rights:
@@ -323,7 +323,7 @@ class SubjectChooser:
                 answers[office] = OfficeAnswer(text.localize(), is_unverified)
         return QuestionOverlay(column=say("ask-in-force").localize(), answers=answers)
 
-    def _answer_ranks_from(self) -> QuestionOverlay:
+    def _answer_priority_date(self) -> QuestionOverlay:
         """Give the date from which the right ranks at each office, and mark the end of the priority period."""
         run = self._run_as_of
         answers = {}
@@ -333,7 +333,7 @@ class SubjectChooser:
                     iso_date = str(day)
                     priority_date = date.fromisoformat(iso_date) if iso_date < cycle.filed_on else None
                     text = self._format_day(iso_date).localize()
-                    answers[str(cycle.office)] = OfficeAnswer(text, ranks_from=priority_date)
+                    answers[str(cycle.office)] = OfficeAnswer(text, priority_date=priority_date)
 
         office = self._question.at_office or run.law.state.rights[self._rights[0]].origin
         last_day = next((claim.last_day for claim in run.law.priority_claims if claim.right == self._rights[0]), None)

@@ -210,8 +210,8 @@ def _build_office_bar(office: str, track: Track, describer: SceneDescriber, axis
     ]
 
     answer = describer.overlay.answers.get(office)
-    if answer is not None and answer.ranks_from is not None and appearances:
-        appearances = _add_priority_period(appearances, track, answer.ranks_from, describer)
+    if answer is not None and answer.priority_date is not None and appearances:
+        appearances = _add_priority_period(appearances, track, answer.priority_date, describer)
     appearances.sort(key=lambda pair: pair[0])
 
     return replace(
@@ -222,15 +222,18 @@ def _build_office_bar(office: str, track: Track, describer: SceneDescriber, axis
 
 
 def _add_priority_period(
-    appearances: Sequence[tuple[DatedTime, OfficeAppearance]], track: Track, ranks_from: date, describer: SceneDescriber
+    appearances: Sequence[tuple[DatedTime, OfficeAppearance]],
+    track: Track,
+    priority_date: date,
+    describer: SceneDescriber,
 ) -> list[tuple[DatedTime, OfficeAppearance]]:
     """Extend the bar back to the right's priority date, filling the blank time before its filing at this office."""
     say = describer.say
-    day = describer.format_day(ranks_from)
+    day = describer.format_day(priority_date)
     priority_appearance = OfficeAppearance("reach", "", say("ranks-from", day=day), day)
     filing_time = track[0].when if track else appearances[0][0]
 
-    extended = [((ranks_from, 0), priority_appearance)]
+    extended = [((priority_date, 0), priority_appearance)]
     for when, appearance in appearances:
         is_blank_before_filing = not appearance.label and when < filing_time
         extended.append((when, priority_appearance if is_blank_before_filing else appearance))

@@ -57,4 +57,4 @@ def _list_explained_steps(question: Asked) -> tuple[str, ...]:
         return ()
     if question.kind == "legal_effect":
         return (question.slots["of"],)
-    return question.steps if question.kind in {"owner", "ranks_from"} else ()
+    return question.steps if question.kind in {"owner", "priority_date"} else ()

@@ -64,11 +64,11 @@ def build_own_register_events(
         life = registers.build_status_history(right_id, office, today)
         if life is not None:
             yield build_life_cycle_event(life)
-            if life.ranks_from is not None:
+            if life.priority_date is not None:
                 yield RankShown(
                     life.office,
                     right_id,
-                    _format_date(life.ranks_from),
+                    _format_date(life.priority_date),
                     life.route,
                     life.basis,
                     life.claim_failure_reason,

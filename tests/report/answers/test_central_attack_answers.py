@@ -45,16 +45,16 @@ def run_attack(*, claims_priority=True, earlier_designations=(), **settings):
 
 @pytest.fixture(scope="module")
 def attacked():
-    return run_attack(ask={"ranks_from": "nova-jp", "but_for": ["dated_by=receipt"]})
+    return run_attack(ask={"priority_date": "nova-jp", "but_for": ["dated_by=receipt"]})
 
 
 def test_a_receipt_that_met_the_time_limit_is_a_main_ground(attacked):
-    answered = ask(attacked, ranks_from="nova-jp")
+    answered = ask(attacked, priority_date="nova-jp")
     assert any(IN_TIME.search(answered.because[position].en) for position in answered.main_grounds)
 
 
 def test_a_confirmation_that_missed_the_time_limit_gives_both_dates():
-    answered = ask(run_attack(dated_by="order"), ranks_from="nova-jp")
+    answered = ask(run_attack(dated_by="order"), priority_date="nova-jp")
     assert any(pattern("law-grounds.submitted-in-time").search(ground.en) for ground in answered.because)
     assert not any(IN_TIME.search(ground.en) for ground in answered.because)
 
@@ -83,14 +83,14 @@ def test_a_challenge_is_admitted_rather_than_accepted(attacked):
 
 
 def test_a_transformation_names_the_priority_date_that_it_keeps(attacked):
-    answer = ask(attacked, ranks_from="nova-jp").answer.en
+    answer = ask(attacked, priority_date="nova-jp").answer.en
     rank = pattern("ask.full-from-day-kept", day="2 March 2026", where=" in Japan", kept=wording("ask.kept-priority"))
     assert pattern("answer.sentence", clause=rank).fullmatch(answer)
 
 
 def test_a_transformation_of_a_subsequent_designation_keeps_the_date_of_that():
     first = {"at": "2026-04-01", "extend": RIGHT | {"to": ["DE"], "route": "madrid"}}
-    answer = ask(run_attack(claims_priority=False, earlier_designations=[first]), ranks_from="nova-jp").answer.en
+    answer = ask(run_attack(claims_priority=False, earlier_designations=[first]), priority_date="nova-jp").answer.en
     rank = pattern("ask.full-from-day-kept", day="1 June 2026", where=" in Japan", kept=wording("ask.kept-designation"))
     assert as_sentence(rank).fullmatch(answer)
 

@@ -122,7 +122,7 @@ def test_a_licence_that_loses_to_a_buyer_cites_no_rule_of_the_model():
 
 
 def test_a_restored_priority_is_explained_by_its_restoration():
-    grounds = list_grounds(run_case("restoration/ep-priority-restored").ask("ranks_from", "drill-ep"))
+    grounds = list_grounds(run_case("restoration/ep-priority-restored").ask("priority_date", "drill-ep"))
     assert pattern("ask.priority-restored", office="EPO", day="15 March 2027").search(grounds[0])
     assert "(EPC Rule 136(1))" in grounds[0]
     assert not any(pattern("clauses.priority").search(ground) for ground in grounds)

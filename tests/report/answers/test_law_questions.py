@@ -83,7 +83,7 @@ def test_the_language_files_have_no_question_without_a_fact():
         (PLEDGE, "legal_effect: deal", [["pledge_effect"]]),
         ("", "status: mark", [["mode", "term"], ["window", "renewable"]]),
         ("", "settles: mark", [["mode", "term"], ["window", "renewable"]]),
-        ("", "ranks_from: mark", [["mode", "term"], ["window", "renewable"]]),
+        ("", "priority_date: mark", [["mode", "term"], ["window", "renewable"]]),
     ],
 )
 def test_pasting_the_printed_yaml_settles_the_answer_and_a_reply_may_raise_the_next_question(

@@ -134,7 +134,7 @@ def test_a_lost_priority_has_one_ground():
     later = {"register": {**MARK, "right": "later", "at_office": "JP", "priority_of": "nova"}}
     run = run_story({"jump": "2026-08-04"}, later, offices=["DE", "JP"])
 
-    (ground,) = ask(run, ranks_from="later").grounds
+    (ground,) = ask(run, priority_date="later").grounds
     assert ground == (
         "the last day of the priority period is 13 July 2026, and the application was filed on 4 August 2026 "
         "(Paris Convention Art. 4)"

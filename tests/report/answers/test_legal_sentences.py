@@ -43,7 +43,7 @@ FOUND_BY = {
     2: ("no-for-yes-in-chinese", "licensees", "portfolio"),
     3: ("confidential",),
     4: ("status", "legal_effect"),
-    5: ("ranks_from",),
+    5: ("priority_date",),
     7: ("decision", "power"),
     8: ("metric",),
     30: ("owner",),

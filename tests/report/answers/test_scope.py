@@ -97,7 +97,7 @@ def test_the_epc_settles_pendency_priority_and_revocation():
     )
 
     assert result.ask("status", "r", at_office="DE", as_of="2027-01-01").value["EP"]["is"] == "not-yet"
-    assert result.ask("ranks_from", "r", at_office="DE", as_of="2027-01-01").value["day"] == "2026-01-13"
+    assert result.ask("priority_date", "r", at_office="DE", as_of="2027-01-01").value["day"] == "2026-01-13"
     assert result.ask("status", "r", at_office="DE").value["EP"]["is"] == "no"
 
 
@@ -280,7 +280,7 @@ def test_a_succession_may_be_a_merger():
     [
         (["EP", "GB"], [filing("EP"), sale("EP")], {"legal_effect": "sale"}, wording("scope.european-patent")),
         (["EP", "DE"], GRANTED, {"status": {"right": "r", "at_office": "FR"}}, wording("scope.european-patent")),
-        (["JP", "US"], [filing("JP")], {"ranks_from": {"right": "r", "at_office": "US"}}, "international phase"),
+        (["JP", "US"], [filing("JP")], {"priority_date": {"right": "r", "at_office": "US"}}, "international phase"),
         (["JP", "US"], [filing("JP"), sale("JP")], {"legal_effect": {"of": "sale", "at_office": "US"}}, "PCT"),
         (MEMBERS, [*GERMAN_MARK, *motion("expel-office", "DE"), jump("2037-01-01")], {"owner": "r"}, "DPMA left"),
         (MEMBERS, [*GERMAN_MARK, *motion("expel-office", "DE"), jump("2037-01-01")], {"holder_name": "r"}, "DPMA left"),

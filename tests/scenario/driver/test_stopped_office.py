@@ -34,7 +34,7 @@ def run_text(text, *overrides):
 
 @pytest.mark.sampled_in_ci(6)
 @pytest.mark.parametrize(
-    ("claim", "overrides", "ranks_from"),
+    ("claim", "overrides", "priority_date"),
     [
         (CLAIM, [], "2026-01-15"),
         (CLAIM + ", confidential: {to: [JP], text: Drawings}", [], "2026-01-15"),
@@ -45,16 +45,16 @@ def run_text(text, *overrides):
     ],
     ids=["plain", "confidential", "closed edition", "by order", "past a stated limit", "past the default limit"],
 )
-def test_a_filing_at_a_stopped_office_keeps_its_date_within_the_limit(claim, overrides, ranks_from):
+def test_a_filing_at_a_stopped_office_keeps_its_date_within_the_limit(claim, overrides, priority_date):
     result = run_text(OUTAGE.replace("REQUEST", claim), *overrides)
 
-    assert ranks_from in str(result.ask("ranks_from", "second").value)
+    assert priority_date in str(result.ask("priority_date", "second").value)
 
 
 def test_a_filing_keeps_its_date_once_the_members_have_adopted_the_edition():
     text = OUTAGE.replace("REQUEST", CLAIM).replace("\n  - {id: request", ADOPTION + "  - {id: request")
 
-    assert "2026-01-15" in str(run_text(text, "law=2027-04").ask("ranks_from", "second").value)
+    assert "2026-01-15" in str(run_text(text, "law=2027-04").ask("priority_date", "second").value)
 
 
 @pytest.mark.parametrize(("office", "right", "since"), [("GB", "first", "2026-07-14"), ("JP", "local", "2026-07-17")])

@@ -820,7 +820,7 @@ def omitted_division(claim):
     return division.startswith(f"{claim.step.right}/") and division not in judged
 
 
-def ranks_from(claim):
+def priority_date(claim):
     shown = (claim.model.ranks.get((claim.right, office)) for office in claim.offices or [claim.step.act.at_office])
     return all(one is None or one.day == claim.day.isoformat() for one in shown)
 
@@ -837,7 +837,7 @@ def priority(claim):
     }
     return {
         "priority-failed": lambda: entry.outcome == "committed" and entry.reason.startswith("priority-"),
-        "line-priority-lost": lambda: entry.reason == claim.facts["code"] and ranks_from(claim),
+        "line-priority-lost": lambda: entry.reason == claim.facts["code"] and priority_date(claim),
         "law-priority": lambda: (
             day_of(claim.facts["last"]) in lasts
             and {day_of(claim.facts["asked"]), day_of(claim.facts["judged"])} <= model.days[step.id]

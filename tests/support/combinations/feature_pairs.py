@@ -16,8 +16,8 @@ FAULTS = (
 REQUIRED_FACTORS = {
     "protocol": ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub"),
     "question": (
-        "owner", "status", "status-abroad", "ranks_from", "settles", "legal_effect", "owed", "outcome", "confidential",
-        "decision", "power", "always", "metric", "noticed", "holder_name",
+        "owner", "status", "status-abroad", "priority_date", "settles", "legal_effect", "owed", "outcome",
+        "confidential", "decision", "power", "always", "metric", "noticed", "holder_name",
     ),
     "fault": ("none", *FAULTS),
 }  # fmt: skip

@@ -9,5 +9,5 @@ steps:
 faults:
   - {id: cut, at: 2026-07-13, until: 2026-07-16, partition: {isolate: JP}}
 ask:
-  - {ranks_from: nova, but_for: [cut, dated_by=receipt]}
+  - {priority_date: nova, but_for: [cut, dated_by=receipt]}
   - outcome: filing

@@ -1,4 +1,4 @@
-"""Checkers for the legal expectations `confidential`, `deal`, `legal_effect`, `owed`, `ranks_from` and `settles`.
+"""Checkers for the legal expectations `confidential`, `deal`, `legal_effect`, `owed`, `priority_date` and `settles`.
 
 At the end of the run, each office reports on its own register under its own law, in events such as `EffectShown` and
 `RankShown`. A checker collects these reports and compares them with its expectation. A stopped office reports nothing,
@@ -48,7 +48,7 @@ from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_exact_share
 from ipchain.scenario.sections.expectations import Expectation
-from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Owed, RanksFrom, ReadBy, Settles
+from ipchain.scenario.sections.law_expectations import DealEnds, LegalEffect, Owed, PriorityDate, ReadBy, Settles
 from ipchain.scenario.sections.steps import License, Register, Step
 from ipchain.sentences.amounts import format_currency_amount
 from ipchain.sentences.sentence import Sentence
@@ -323,7 +323,7 @@ class RankChecker:
     watches: Final[tuple[type[Event], ...]] = (RankShown, EntryExecuted, *RunEnding.watches)
 
     def __init__(self, expectation: Expectation) -> None:
-        assert isinstance(expectation.check, RanksFrom)
+        assert isinstance(expectation.check, PriorityDate)
         self.id = expectation.id
         self._expectation = expectation
         self._check = expectation.check
@@ -355,16 +355,18 @@ class RankChecker:
         if office in self._ending.stopped_offices:
             return build_untested_result(observation_sentence("observed:at_end.stopped", offices=(office,)))
         if office is None or office not in self._reports:
-            return CheckResult(Finding.DOES_NOT_HOLD, observation_sentence("observed:ranks_from.nowhere"), 1, end)
+            return CheckResult(Finding.DOES_NOT_HOLD, observation_sentence("observed:priority_date.nowhere"), 1, end)
 
         record = self._reports[office]
         _, rank = record
         if rank.missing_fact:
-            return build_untested_result(observation_sentence("observed:ranks_from.unknown", path=rank.missing_fact))
+            return build_untested_result(observation_sentence("observed:priority_date.unknown", path=rank.missing_fact))
         if rank.curing_assignment:
-            return build_untested_result(observation_sentence("observed:ranks_from.cured", step=rank.curing_assignment))
+            return build_untested_result(
+                observation_sentence("observed:priority_date.cured", step=rank.curing_assignment)
+            )
         loss_reason = observation_sentence("because", reason=rank.lost) if rank.lost else ""
-        key = "observed:ranks_from.lost" if loss_reason else "observed:ranks_from"
+        key = "observed:priority_date.lost" if loss_reason else "observed:priority_date"
         sentence = observation_sentence(key, office=office, day=rank.day, why=loss_reason)
         if rank.day == self._check.day.isoformat():
             return CheckResult(Finding.HOLDS, sentence, 1, evidence=(record,))
@@ -541,7 +543,7 @@ class StatusSettlementChecker:
                 yield office, observation_sentence("settles.after", office=office, days=actual_days)
 
 
-def find_offices_with_unknown_law(check: RanksFrom | Settles, scenario: Scenario) -> tuple[OfficeId, ...]:
+def find_offices_with_unknown_law(check: PriorityDate | Settles, scenario: Scenario) -> tuple[OfficeId, ...]:
     """Find the offices whose law the check depends on, but which have no legal profile."""
     filings = [step.act for step in scenario.whole.steps if isinstance(step.act, Register)]
     kinds = {Kind(filing.kind) for filing in filings if filing.right == check.right}
