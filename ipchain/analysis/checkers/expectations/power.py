@@ -131,13 +131,13 @@ class PowerChecker:
 
     def _evaluate_byzantine_tolerance(self) -> Iterator[tuple[str, bool]]:
         """Yield how many Byzantine validators the protocol tolerates, if the expectation sets a minimum."""
-        if self._check.min_liars is None:
+        if self._check.min_byzantine is None:
             return
         validators = self._validators.current
         tolerated = validators.count_tolerated_byzantine()
         key = "power.liars-weighted" if len(set(validators.powers.values())) > 1 else "power.liars"
         description = observation_sentence(key, model=self._model, members=len(validators.powers), liars=tolerated)
-        yield description, tolerated >= self._check.min_liars
+        yield description, tolerated >= self._check.min_byzantine
 
 
 def _meets_conditions(facts: VotingPowerSummary, check: Power) -> bool:
