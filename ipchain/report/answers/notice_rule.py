@@ -54,8 +54,8 @@ def has_lost_for_lack_of_notice(run: RunFacts, effect: EffectShown) -> bool:
 def explain_irrelevant_notice(run: RunFacts, question: Question, change: CounterfactualChange) -> Sentence | None:
     """Say why adding or removing `notice_of` does not change an answer.
 
-    `notice_of` states that the acquirer in a later dealing had notice of an earlier one. Return None if the change is of
-    another key, or if the reason is not known.
+    `notice_of` states that the acquirer in a later dealing had notice of an earlier one. Return None if the change is
+    of another key, or if the reason is not known.
     """
     later = run.steps.get(change.named_ids[0]) if change.key == "notice_of" and change.named_ids else None
     if later is None or not isinstance(later.act, Assign | License | Pledge):

@@ -29,7 +29,7 @@ def list_standard_questions(run: RunFacts) -> Iterator[Question]:
     steps = [step for step in run.scenario.steps if step.verb != "jump"]
     rights = list_named_rights(run)
     yield from (
-        Question("always", guarantee=name)
+        Question("always", invariant=name)
         for name in list_checked_guarantees(run.scenario)
         if name != FAULTS_TAKE_EFFECT
     )

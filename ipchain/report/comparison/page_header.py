@@ -51,7 +51,7 @@ def build_header(page_data: ComparisonPageData, answer: ComparisonAnswer, words:
         _localize_reply(page_data, index)
         for index, question in enumerate(summary.questions)
         # The headline already says where that guarantee was violated.
-        if question.kind != "always" or question.slots["guarantee"] != worst_guarantee
+        if question.kind != "always" or question.slots["invariant"] != worst_guarantee
     ]
 
     has_failed = summary.verdict == "does-not-hold" or answer.register != "whole"

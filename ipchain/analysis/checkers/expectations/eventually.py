@@ -115,11 +115,11 @@ class LedgerHistory(BulkFold):
         """Find the first two blocks of these offices that differ at one height. Return None if there is no fork."""
         office_set = frozenset(offices)
         if office_set not in self._forks:
-            converged = AgreementGuarantee()
+            agreement = AgreementGuarantee()
             for now, event in self._records:
                 if type(event) is BlockCommitted and event.office in office_set:
-                    converged.observe(now, event)
-            self._forks[office_set] = converged.tally.first_violation
+                    agreement.observe(now, event)
+            self._forks[office_set] = agreement.tally.first_violation
         return self._forks[office_set]
 
 
