@@ -155,8 +155,6 @@ class Plugin:
 
 _PROVIDED_DEFINITIONS: Final[dict[str, tuple[str, object]]] = {}
 _REGISTERED_PLUGINS: Final[dict[tuple[Kind, str], Plugin]] = {}
-_CURRENT_PLUGIN_KEYS: Final[set[tuple[Kind, str]]] = set()
-"""The plugins of the scenario that was last loaded or run. Only they hide a built-in entry of the same name."""
 
 
 def hash_plugin_files(files: Files) -> str:
@@ -187,10 +185,7 @@ def scan_entry_points() -> "Mapping[str, Mapping[str, EntryPoint]]":
 
 def register_plugins(plugins: tuple[Plugin, ...]) -> None:
     """Let every `build_catalogue` describe these plugins, in place of earlier ones of the same name."""
-    by_name = {(plugin.kind, plugin.name): plugin for plugin in plugins}
-    _REGISTERED_PLUGINS.update(by_name)
-    _CURRENT_PLUGIN_KEYS.clear()
-    _CURRENT_PLUGIN_KEYS.update(by_name)
+    _REGISTERED_PLUGINS.update({(plugin.kind, plugin.name): plugin for plugin in plugins})
 
 
 def prepare_plugins(plugins: tuple[Plugin, ...]) -> None:
@@ -214,11 +209,6 @@ def is_registered(kind: Kind, name: str) -> bool:
     return (kind, name) in _REGISTERED_PLUGINS
 
 
-def is_current_plugin(kind: Kind, name: str) -> bool:
-    """Return whether the scenario that was last loaded or run has such a plugin, which hides a built-in namesake."""
-    return (kind, name) in _CURRENT_PLUGIN_KEYS
-
-
 def build_catalogue(
     kind: Kind, built_in: Mapping[str, Entry], entry_of: Callable[[Plugin], Entry]
 ) -> Mapping[str, Entry]:
@@ -228,9 +218,7 @@ def build_catalogue(
     """
 
     class Catalogue(dict[str, Any]):
-        def __getitem__(self, name: str) -> Entry:
-            if name in built_in and not is_current_plugin(kind, name):
-                return built_in[name]
+        def __missing__(self, name: str) -> Entry:
             return entry_of(_REGISTERED_PLUGINS[kind, name])
 
     return MappingProxyType(Catalogue(built_in))

@@ -13,7 +13,6 @@ from ipchain.interop.layers import compute_interoperability_score
 from ipchain.interop.round_trip import sum_round_trips
 from ipchain.report.answers.figures import read_metric
 from ipchain.scenario.sections.expectations import Expectation, Limit
-from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.clauses import question_clause
 from ipchain.sentences.sentence import Count, Section, Sentence
 from ipchain.simulator.facts.run_facts import RunFacts
@@ -26,7 +25,7 @@ def describe_basis(run: RunFacts, limit: Expectation) -> Iterator[Sentence]:
     """Describe the basis of a pass rate or of the round-trip loss. Yield nothing for any other metric."""
     check = limit.check
     assert isinstance(check, Limit), check
-    if ALL_METRICS[check.metric].is_plugin or check.metric not in {"round_trip_loss", *PASS_RATE_METRICS}:
+    if check.metric not in {"round_trip_loss", *PASS_RATE_METRICS}:
         return
 
     measures = measure_interoperability(_find_worst_ledger(run, limit, check).result)

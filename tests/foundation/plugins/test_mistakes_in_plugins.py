@@ -78,7 +78,6 @@ def test_a_timer_that_lets_no_time_pass_is_stopped(tmp_path, monkeypatch):
             "def own(trace, size=1): pass\n",
             "no parameter 'sise'",
         ),
-        ("plugins: {raft: {protocol: own.py:Own}}", PROTOCOL % "pass", "is reserved"),
         ("consensus: own.py:Own", PROTOCOL.replace("def request", "def requst") % "pass", "request(self, now)"),
         ("governance: own.py:own", "def own(weights):\n    return {'EM': 0.5}\n", "whole numbers"),
         ("governance: own.py:own", "def own(weights):\n    return weights['XX']\n", "own.py:2: KeyError"),
