@@ -1,7 +1,5 @@
 """A message has one name. The names of 0.8.0 are synonyms, unless a plugin has a message of that name."""
 
-import json
-
 import pytest
 
 import ipchain
@@ -13,7 +11,6 @@ from ipchain.node import failpoints
 from ipchain.node.recording import digest_effects
 from ipchain.node.replay import _find_first_difference
 from ipchain.node.wire.kinds import KINDS
-from ipchain.report.migration import rename_messages, rename_messages_in_events
 from ipchain.tools.search.exploration.story_file import SavedStep, _is_same_step
 
 SCENARIO = """\
@@ -78,21 +75,6 @@ def test_a_plugin_keeps_a_message_that_is_named_like_a_synonym(tmp_path):
 
     assert "Held: {send: 1 ms}" in text
     assert "TimeoutNow: {send: 2 ms}" in text
-
-
-def test_stored_results_get_todays_names_and_keep_their_authors_words():
-    def build_document(name):
-        return {
-            "title": "Held by Ann",
-            "parties": [{"id": "Held"}],
-            "messages": {name: 3},
-            "figures": {f"messages_per_decision.{name}": 3},
-            "phases": [{"kind": name}],
-            "diagram": {"rows": [{"text": {"en": f"QM {name} holder=Held"}}]},
-        }
-
-    assert json.loads(rename_messages(json.dumps(build_document("Held")).encode())) == build_document("Ack")
-    assert rename_messages_in_events(b'{"kind":"Held","party":"Held"}\n') == b'{"kind":"Ack","party":"Held"}\n'
 
 
 def test_a_recorded_refusal_replays_under_the_new_name():

@@ -1,0 +1,162 @@
+"""Today's name for each word that the releases up to 0.8.0 stored under another."""
+
+import re
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Final
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from ipchain.foundation.vocabulary import to_id
+from ipchain.problems import ScenarioError
+from ipchain.scenario.describing.stored_text import repair_stored_text
+from ipchain.scenario.files import ScenarioText
+from ipchain.scenario.loader import load_all_cells, load_stored
+from ipchain.scenario.model import Scenario
+from ipchain.scenario.own_names import OWN_PREFIX
+from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS
+
+METRICS: Final = {
+    "time_to_final": "commit_latency",
+    "time_to_everywhere": "replication_latency",
+    "time_to_reply": "response_time",
+    "office_lag": "replication_lag",
+    "final_entries": "committed_entries",
+    "messages_per_final": "messages_per_entry",
+    "bytes_per_final": "payload_bytes_per_entry",
+    "wire_bytes_per_final": "wire_bytes_per_entry",
+    "messages_per_decision": "messages_per_block",
+    "bytes_per_decision": "payload_bytes_per_block",
+    "wire_bytes_per_decision": "wire_bytes_per_block",
+    "busy_share": "cpu_utilisation",
+    "catch_up_time": "import_time",
+    "refused_share": "refusal_rate",
+    "weakest_link": "lowest_pass_rate",
+}
+INVARIANTS: Final = {
+    "same-ledger": "agreement",
+    "nothing-lost": "durability",
+    "one-order": "linearizability",
+    "registers-agree-after-faults": "liveness",
+    "signed-by-its-office": "authenticity",
+    "no-final-without-quorum": "commit-quorum",
+    "one-leader": "election-safety",
+    "only-liars-accused": "no-false-accusation",
+    "faults-strike": "fault-coverage",
+    "keys-end-in-time": "key-revocation",
+    "true-dates": "no-backdating",
+    "taken-once": "at-most-once",
+}
+_SENTENCE_KEYS: Final = {
+    "final": "committed",
+    "deal.final": "deal.committed",
+    "ends-final": "ends-committed",
+    "old-answer": "stale-read",
+    "final-without-quorum": "commit-without-quorum",
+    **INVARIANTS,
+    **METRICS,
+}
+
+_WORD: Final = re.compile(r"[\w-]+", re.ASCII)
+_CLASS_NAME: Final = re.compile(r"(?<![\w=])[A-Z]\w+", re.ASCII)
+_METRIC_NAME: Final = re.compile(r"(?P<metric>[\w-]*)(?P<statistic>\.\w+)?(?P<filters>.*)", re.DOTALL)
+
+
+@dataclass(frozen=True)
+class Names:
+    """Renames the words of one stored folder, whose author may have used any of them for something else.
+
+    `expectations` and `plugins` map the author's names to today's, which differ only by the prefix of `own_names`.
+    """
+
+    expectations: Mapping[str, str]
+    plugins: Mapping[str, str]
+    has_protocol_plugin: bool = False
+
+    def rename_check(self, check_id: str) -> str:
+        """Rename a reference to a check. If an expectation and an invariant had the same id, it meant the former."""
+        return self.expectations.get(check_id) or INVARIANTS.get(check_id, check_id)
+
+    def rename_invariant(self, name: str) -> str:
+        """Rename a built-in invariant, or a plugin's check."""
+        return self.plugins.get(name) or INVARIANTS.get(name, name)
+
+    def rename_invariants_in_text(self, text: str) -> str:
+        """Rename the invariants in a generated sentence. Before 0.5.0, some had their ids."""
+        return _WORD.sub(lambda word: word[0] if word[0] in self.expectations else rename_built_in(word[0]), text)
+
+    def rename_metric(self, text: str) -> str:
+        """Rename a metric, as in `time_to_final.p95 of assign`. Its statistic may be a kind of message."""
+        match = _METRIC_NAME.match(text)
+        assert match is not None
+        metric = self.plugins.get(match["metric"]) or METRICS.get(match["metric"], match["metric"])
+        return metric + self.rename_messages(match["statistic"] or "") + match["filters"]
+
+    def rename_messages(self, text: str) -> str:
+        """Rename the kinds of message in a text that has no words of the author. A plugin may have any such kind."""
+        return text if self.has_protocol_plugin else _CLASS_NAME.sub(lambda kind: to_id("message", kind[0]), text)
+
+
+class _StoredCheck(Struct):
+    id: str
+    built_in: bool
+
+
+class StoredChecks(Struct):
+    """The checks in the summary of a run or a comparison."""
+
+    checks: tuple[_StoredCheck, ...] = ()
+
+
+def has_old_names(version: str) -> bool:
+    """Return whether the folders of this release need the migration. The first release is 0.1.0."""
+    return re.match(r"0\.[1-8]\.", version) is not None
+
+
+def find_names(summary: StoredChecks, read_scenario_text: Callable[[], ScenarioText], *, has_plugins: bool) -> Names:
+    """Find the author's names in a stored folder. Its scenario is loaded only if one of them may get a prefix."""
+    expectations = {check.id: check.id for check in summary.checks if not check.built_in}
+    if not has_plugins and expectations.keys().isdisjoint(GUARANTEE_DESCRIPTIONS):
+        return Names(expectations, {})
+
+    cells = _load_cells(replace(read_scenario_text(), allow_large=True, reads_holdings=False))
+    plugins = [plugin for cell in cells for plugin in cell.plugins]
+    return Names(
+        expectations | _map_prefixed(expectation.id for cell in cells for expectation in cell.expect),
+        _map_prefixed(plugin.name for plugin in plugins if plugin.kind in {"check", "metric"}),
+        has_protocol_plugin=any(plugin.kind == "protocol" for plugin in plugins),
+    )
+
+
+def _load_cells(text: ScenarioText) -> tuple[Scenario, ...]:
+    """Load the cells of a stored scenario. Empty if it is invalid, which whoever needs it will report."""
+    with suppress(ScenarioError):
+        return load_all_cells(load_stored(text), allow_large=True)
+    with suppress(ScenarioError):
+        return load_all_cells(load_stored(replace(text, source=repair_stored_text(text.source))), allow_large=True)
+    return ()
+
+
+def _map_prefixed(loaded_names: Iterable[str]) -> dict[str, str]:
+    """Map the names that the author wrote to those that the loader has prefixed."""
+    names = set(loaded_names)
+    written_names = (name.removeprefix(OWN_PREFIX) for name in names)
+    return {name: OWN_PREFIX + name for name in written_names if name not in names}
+
+
+def rename_built_in(invariant: str) -> str:
+    """Rename a built-in invariant."""
+    return INVARIANTS.get(invariant, invariant)
+
+
+def rename_outcome(outcome: str) -> str:
+    """Rename the outcome of a step or an entry. A reason may follow it."""
+    return re.sub(r"^final\b", "committed", outcome)
+
+
+def rename_sentence_key(key: str) -> str:
+    """Rename a key of the language files. Most that changed begin with an invariant, as `same-ledger.fork` does."""
+    prefix, dot, rest = key.partition(".")
+    return _SENTENCE_KEYS.get(key) or _SENTENCE_KEYS.get(prefix, prefix) + dot + rest
