@@ -12,7 +12,8 @@ from typing import Any, Final
 import msgspec
 
 from ipchain.report.migration.first_release import find_invariant_in_requirement
-from ipchain.report.migration.names import Names, rename_built_in, rename_outcome, rename_sentence_key
+from ipchain.report.migration.names import Names, rename_built_in, rename_outcome, rename_sentence_key, rename_setting
+from ipchain.scenario.reading.translation import translate_setting
 from ipchain.sentences.catalogue import ENGLISH, find_template
 from ipchain.sentences.sentence import OBSERVED
 
@@ -65,6 +66,9 @@ class Migration:
         names = self._names
         metric = (("name", names.rename_metric), ("detail", _convert_keys(names.rename_messages)))
         return (
+            ("", _rename_protocol),
+            ("ledgers.*", _rename_protocol),
+            ("made_from.overrides.*", names.rename_override),
             *_nest("answer", self._list_answer_changes()),
             *_nest("checks.*", self._list_check_changes()),
             *_nest("metrics.*", metric),
@@ -85,7 +89,11 @@ class Migration:
             ("diagram.check", names.rename_check),
             *_in_each_language("diagram.title", names.rename_invariants_in_text),
             ("diagram", self._rename_messages_in_diagram),
-            ("lag", _rename_fields(final_entries="committed_entries")),
+            ("first_sheet.rows.*.id", rename_setting),
+            ("first_sheet.others.*.id", rename_setting),
+            ("head", _rename_protocol),
+            ("head.overrides.*", names.rename_override),
+            ("lag", partial(_rename_fields, final_entries="committed_entries")),
             ("latency.points.fates", lambda fates: ["committed" if fate == "final" else fate for fate in fates]),
             ("legal.acts.*", _add_recordals),
             ("legal.acts.*.rows.*.gap_days", partial(max, 0)),
@@ -130,6 +138,7 @@ class Migration:
     def _convert_question(self, question: _Object) -> _Object:
         """Convert a question with its answer: in a run, in a comparison, or in a record."""
         changes: list[tuple[str, _Convert]] = [
+            ("but_for.*.change", rename_setting),
             ("slots.guarantee", self._names.rename_invariant),
             ("slots.name", self._names.rename_metric),
             ("slots.stat", self._names.rename_messages),
@@ -151,13 +160,16 @@ class Migration:
     def _list_comparison_changes(self) -> _Changes:
         names = self._names
         return (
+            ("cells.*", _rename_protocol),
             ("cells.*.pending_requests", _convert_keys(names.rename_metric)),
             ("checks.*", self._convert_compared_check),
             ("figures.*.name", names.rename_metric),
             ("figures.*.metric", names.rename_metric),
             ("figures.*.stat", names.rename_messages),
+            ("made_from.overrides.*", names.rename_override),
             ("only.*.figure", names.rename_metric),
             ("questions.*", self._convert_question),
+            ("written_settings", _convert_keys(translate_setting)),
         )
 
     def _convert_compared_check(self, check: _Object) -> _Object:
@@ -171,13 +183,16 @@ class Migration:
 
     def _list_comparison_page_changes(self) -> _Changes:
         names = self._names
-        plot = (("x", names.rename_metric), ("y", names.rename_metric))
+        plot = (("x", names.rename_metric), ("x", translate_setting), ("y", names.rename_metric))
         return (
             *_nest("plots.*", plot),
             *_nest("sweep_plot", plot),
             ("broken.*.checks.*", names.rename_check),
             ("definitions", _convert_keys(names.rename_metric)),
             ("examples", _convert_keys(names.rename_check)),
+            ("focus.line_setting", translate_setting),
+            ("focus.settings", _convert_keys(translate_setting)),
+            ("focus.sweep", translate_setting),
             ("numbers.*.figure", names.rename_metric),
             ("promised", _convert_keys(rename_built_in)),
             ("required", _convert_keys(names.rename_check)),
@@ -201,6 +216,10 @@ class Migration:
 
 
 # ---- forms --------------------------------------------------------------------------------------
+
+
+def _rename_protocol(value: _Object) -> _Object:
+    return _rename_fields(value, model="protocol")
 
 
 def _add_recordals(act: _Object) -> _Object:
@@ -260,8 +279,8 @@ def _convert_keys(convert: _Convert) -> _Convert:
     return lambda values: {convert(key): value for key, value in values.items()}
 
 
-def _rename_fields(**new_names: str) -> _Convert:
-    return _convert_keys(lambda name: new_names.get(name, name))
+def _rename_fields(value: _Object, **new_names: str) -> _Object:
+    return {new_names.get(name, name): field for name, field in value.items()}
 
 
 def _decode(value: Any) -> Any:

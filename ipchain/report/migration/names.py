@@ -16,6 +16,7 @@ from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_all_cells, load_stored
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.own_names import OWN_PREFIX
+from ipchain.scenario.reading.translation import translate_override, translate_setting
 from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS
 
 METRICS: Final = {
@@ -94,6 +95,10 @@ class Names:
         metric = self.plugins.get(match["metric"]) or METRICS.get(match["metric"], match["metric"])
         return metric + self.rename_messages(match["statistic"] or "") + match["filters"]
 
+    def rename_override(self, override: str) -> str:
+        """Rename the keys and keywords of a `--set`. A keyword stays if its new name could be a plugin's."""
+        return translate_setting(override) if self.plugins else translate_override(override)
+
     def rename_messages(self, text: str) -> str:
         """Rename the kinds of message in a text that has no words of the author. A plugin may have any such kind."""
         return text if self.has_protocol_plugin else _CLASS_NAME.sub(lambda kind: to_id("message", kind[0]), text)
@@ -149,6 +154,11 @@ def _map_prefixed(loaded_names: Iterable[str]) -> dict[str, str]:
 def rename_built_in(invariant: str) -> str:
     """Rename a built-in invariant."""
     return INVARIANTS.get(invariant, invariant)
+
+
+def rename_setting(text: str) -> str:
+    """Rename a setting of consensus where the id of a step or a fault may stand too."""
+    return translate_setting(text) if text.startswith(("consensus.", "ledgers.")) else text
 
 
 def rename_outcome(outcome: str) -> str:
