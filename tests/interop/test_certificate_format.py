@@ -20,6 +20,7 @@ from ipchain.interop.packets import VERBS as LINK_VERBS
 from ipchain.office import certifier
 from ipchain.report.verification import CERTIFICATE_FIELD_NAMES, verify_certificate
 from ipchain.rights.actions import ALL_VERBS
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.legal_profile import Kind, collect_regions
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.loader import parse
@@ -247,7 +248,7 @@ def test_the_other_division_is_only_the_word_of_the_issuer(name, headline, other
 @pytest.mark.slow
 def test_the_page_and_both_verifiers_know_the_states_of_every_regional_office():
     offices = [path.stem for path in ROOT.glob("nodes/offices/??.yaml")]
-    regions = collect_regions(load_profiles_under("2027-06", offices).values())
+    regions = collect_regions(load_profiles_under(NEWEST_EDITION, offices).values())
 
     assert regions == {"EM": extract_check.EU_STATES} == {"EM": set(example.EU_STATES.split())}
     assert example.EU_STATES in PAGE.read_text(encoding="utf-8")

@@ -6,6 +6,7 @@ import pytest
 
 from ipchain.interop.office_pairs import build_partner, group_pairs_by_law, measure_all_pairs
 from ipchain.interop.round_trip import measure_round_trip, sum_round_trips
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.legal_profile import Kind
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.standards import load_standards
@@ -14,7 +15,7 @@ from tests.support.interop.specimens import build_specimens
 
 @pytest.mark.parametrize("offices", [("EM",), ("QM", "QN"), ("EM", "QM", "AU", "QN", "QO")])
 def test_the_groups_count_every_ordered_pair_once(offices):
-    profiles = tuple(load_profiles_under("2027-01", offices).values())
+    profiles = tuple(load_profiles_under(NEWEST_EDITION, offices).values())
     standards = load_standards()
 
     grouped = Counter()
@@ -26,7 +27,7 @@ def test_the_groups_count_every_ordered_pair_once(offices):
 
 
 def test_the_loss_of_a_pair_is_that_of_its_whole_specimens():
-    profiles = load_profiles_under("2027-01", ("EM", "JP", "AU", "QM"))
+    profiles = load_profiles_under(NEWEST_EDITION, ("EM", "JP", "AU", "QM"))
     standards = load_standards()
     partners = {
         code: build_partner(law, Kind.TRADE_MARK, standards.model, standards.table) for code, law in profiles.items()

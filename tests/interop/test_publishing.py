@@ -36,15 +36,14 @@ from tests.support.interop.linked_ledgers import (
 )
 
 SEATS = {"west": WEST, "east": EAST}
-LAW = {code: replace(profile, since_2027=True) for code, profile in PROFILES.items()}
 
 
 def linked():
     """Two ledgers that publish everything, and a mark filed in the west."""
-    west, east = (Ledger(name, codes, profiles={code: LAW[code] for code in codes}) for name, codes in SEATS.items())
+    west, east = (Ledger(name, codes) for name, codes in SEATS.items())
     join(west, east)
     for here, peer in ((west, east), (east, west)):
-        profiles = {code: LAW[code] for code in peer.codes}
+        profiles = {code: PROFILES[code] for code in peer.codes}
         link_to = dict.fromkeys(profiles, "bridge")
         neighbours = Neighbours(
             here.name, SEATS, profiles, build_office_laws(profiles), link_to, {"bridge": SHAREABLE_GROUPS}

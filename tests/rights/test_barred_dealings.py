@@ -90,12 +90,6 @@ def test_a_barred_dealing_binds_once_it_is_repeated_after_the_grant(office, verb
     assert find_effect(result, office).has_effect == "yes"
 
 
-def test_a_released_edition_keeps_its_answer():
-    result = deal_before_grant("JP", "patent", "pledge", law="2027-03")
-
-    assert find_effect(result, "JP").has_effect == "yes"
-
-
 def test_a_barred_pledge_takes_no_rank_from_a_later_one():
     steps = (deal("pledge", "JP", "early", to="c"), STILL_LATER, step("grant", "JP"), deal("pledge", "JP"))
     result = run(["JP"], file_right("JP", "patent"), *steps)
@@ -139,13 +133,12 @@ def test_a_barred_assignment_leaves_the_title_with_the_applicant():
     assert list(owner.value["r"]["in_law"]["DE"]) == ["a"]
 
 
-@pytest.mark.parametrize("law", ["2027-01", "2027-04"])
 @pytest.mark.parametrize(
     ("office", "kind", "verb"),
     [("IN", "gi", "assign"), ("IN", "gi", "license"), ("IN", "gi", "pledge"), ("DE", "work", "assign")],
 )
-def test_a_dealing_that_is_forbidden_for_the_kind_of_right_does_not_bind(office, kind, verb, law):
-    result = run([office], file_right(office, kind), STILL_LATER, deal(verb, office), law=law)
+def test_a_dealing_that_is_forbidden_for_the_kind_of_right_does_not_bind(office, kind, verb):
+    result = run([office], file_right(office, kind), STILL_LATER, deal(verb, office))
 
     effect, owner = result.answer.questions
     assert effect.value == {office: "no-effect"}

@@ -1,4 +1,4 @@
-"""A contract takes effect once also beside a change of edition, linked ledgers, forwarded requests and notice."""
+"""A contract takes effect once also beside linked ledgers, forwarded requests and notice."""
 
 import pytest
 
@@ -13,17 +13,12 @@ pytestmark = pytest.mark.slow
 QUARTER = "from: ann, to: bob, share: 25 %"
 REST = "from: ann, to: cy, share: 75 %, consent: [bob]"
 LICENCE = "from: ann, to: lea, territory: [EM, NO], royalty: {amount: 1000 USD, every: 1 year}"
-STORM = "faults: [{at: 37 s, for: 2 s, retry_storm: {office: EM, every: 2 s, elsewhere: yes}}]"
+STORM = "faults: [{at: 27 s, for: 2 s, retry_storm: {office: EM, every: 2 s, elsewhere: yes}}]"
 LEDGERS = "ledgers: {west: {offices: [EM], consensus: hub}, north: {offices: [NO], consensus: hub}}"
-MOTION = "propose: {at_office: EM, decision: upgrade, version: law 2027-05}"
 
 
 def step(verb, office, *details, expect="committed"):
     return f"{verb}: {{{', '.join(('right: nova', f'at_office: {office}', *details))}}}, expect: {expect}"
-
-
-def vote(motion):
-    return f"vote: {{proposal: {motion}, ballots: {{EM: yes, NO: yes}}}}"
 
 
 def run_story(*steps, settings=(), expect=()):
@@ -48,22 +43,17 @@ def run_story(*steps, settings=(), expect=()):
     return result
 
 
-def test_a_storm_after_the_vote_repeats_no_sale_from_before_or_after_it():
+def test_a_storm_repeats_no_sale():
     sale = step("assign", "EM", QUARTER)
-    rest = step("assign", "EM", REST.replace("75", "50"))
-    run_story(sale, MOTION, vote("s2"), sale, rest, settings=["law: 2027-04", STORM])
+    run_story(sale, sale, step("assign", "EM", REST.replace("75", "50")), settings=[STORM])
 
 
-def test_an_end_is_forwarded_only_after_the_vote():
+def test_the_end_of_a_licence_is_forwarded():
     run_story(
-        step("license", "EM", LICENCE.replace("lea", "cy")),
-        step("end-licence", "EM", "licensee: cy"),
-        MOTION,
-        vote("s3"),
         step("license", "EM", LICENCE),
         step("end-licence", "EM", "licensee: lea"),
-        settings=["law: 2027-04", "recordal: forwarded"],
-        expect=["legal_effect: {of: s1-at-NO, in: [NO]}", "legal_effect: {of: s5, not_in: [NO]}"],
+        settings=["recordal: forwarded"],
+        expect=["legal_effect: {of: s1, not_in: [NO]}"],
     )
 
 

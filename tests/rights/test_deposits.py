@@ -185,11 +185,6 @@ def test_a_kind_of_right_is_understood_by_its_name_in_law(word, kind):
     assert scenario.steps[0].act.kind.value == kind
 
 
-def test_an_older_law_has_neither_works_nor_deposits():
-    steps = f"  - register: {{right: a, kind: work, at_office: DE, owner: ada}}\n  - {STAMP}\n"
-    assert [one.code for one in parse(HEAD + steps + "law: 2026-12\n", "story")[1]] == ["E209", "E209"]
-
-
 @pytest.mark.parametrize(
     "first_step", ["register: {kind: secret, owner: ada", "deposit: {kind: secret, by: ada, text: x"]
 )

@@ -69,15 +69,9 @@ def test_a_revocation_outlasts_the_expiry_of_a_mark_but_not_its_cancellation(off
 
 
 @pytest.mark.parametrize(
-    ("sale", "law", "state", "debt"),
-    [
-        ((), "", "cancelled", 200),
-        ((step("assign", "DE", "from: ann, to: bob, territory: [DE]", "luna"),), "", "cancelled", 200),
-        ((), "law: 2027-05\n", "registered", 3000),
-    ],
-    ids=["whole", "sold", "closed-edition"],
+    "sale", [(), (step("assign", "DE", "from: ann, to: bob, territory: [DE]", "luna"),)], ids=["whole", "sold"]
 )
-def test_a_designation_ends_when_its_last_class_falls_with_the_basic_mark(sale, law, state, debt):
+def test_a_designation_ends_when_its_last_class_falls_with_the_basic_mark(sale):
     story = Story(
         "register: {right: luna, kind: trade-mark, at_office: GB, owner: ann, words: LUNA, nice_classes: [9, 25]}",
         step("extend", "GB", "to: [CH, DE], route: madrid", "luna"),
@@ -92,13 +86,12 @@ def test_a_designation_ends_when_its_last_class_falls_with_the_basic_mark(sale, 
         + ("luna/2, owner: bob}" if sale else "luna, owner: ann}"),
         "jump: 3 years",
         head=HEAD.replace(" IB: {{}},", ""),
-        tail=law,
     )
     right = story.registers.right("luna/2" if sale else "luna")
-    assert right.find_part("DE", story.today).state.value == state
+    assert right.find_part("DE", story.today).state.value == "cancelled"
     assert story.registers.right("luna").find_part("CH", story.today).is_live
     (account,) = story.registers.list_accounts(right.id, "DE", story.today)
-    assert sum(amount for _, amount in account.owed) == debt
+    assert sum(amount for _, amount in account.owed) == 200
 
 
 def test_a_fee_that_was_received_earlier_does_not_revive_a_patent_that_was_declared_invalid():

@@ -2,6 +2,7 @@
 
 import pytest
 
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.family import walk_family
 from ipchain.rights.recorded_dealings import build_requested_licence
 from ipchain.scenario.data.law_editions import load_profiles_under
@@ -272,7 +273,7 @@ def test_an_unrecorded_sublicence_takes_the_longer_head_licence_that_names_all_r
         step("license", "GB", "from: lea, to: sub, territory: [GB]") + " => frozen",
     )
     act = story.registers.list_dealings("nova")[-1]
-    profile = load_profiles_under("2027-06", ["GB"])["GB"]
+    profile = load_profiles_under(NEWEST_EDITION, ["GB"])["GB"]
     assert build_requested_licence(act, act.action, story.registers.right("nova"), profile).parent_number == 1
 
 

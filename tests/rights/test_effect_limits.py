@@ -9,6 +9,7 @@ from msgspec.structs import replace
 import ipchain
 from ipchain.foundation.trace import EffectShown, EntryExecuted
 from ipchain.rights import chain_of_title, dealing, interests
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.legal_effect import NO_LIMIT
 from ipchain.rights.licences import Licence, clip_sublicences
 from tests.support.wording.sentences import as_sentence, pattern, wording
@@ -36,10 +37,10 @@ def license_(name, at, licensor, licensee, territory=None, **fields):
 
 def without(office, *paths):
     """The newest law without these facts, so that a test does not depend on a gap in a shipped file."""
-    return "2027-03 " + json.dumps({office: {path: [] for path in paths}})
+    return NEWEST_EDITION + " " + json.dumps({office: {path: [] for path in paths}})
 
 
-def run(offices, *steps, law="2027-03", ask=({"owner": "r"},)):
+def run(offices, *steps, law=NEWEST_EDITION, ask=({"owner": "r"},)):
     scenario = {
         "ipchain": 1,
         "title": "Limits",
@@ -119,7 +120,7 @@ def test_a_sublicence_is_no_better_than_its_head_licence():
     assert judge(result, "sub", "GB") == ("no", "head-licence-ineffective")
 
 
-def run_ended_head_licence(law="2027-03"):
+def run_ended_head_licence(law=NEWEST_EDITION):
     offices = ["DE", "RU", "US"]
     licences = (
         license_("head", "DE", "a", "b", offices, exclusive=True, sublicence=True),
@@ -138,7 +139,6 @@ def test_a_sublicence_survives_by_the_law_of_each_office():
     assert find_effect(result, "sub", "US").missing_facts == (("US", path),)
     assert judge(result, "german", "DE") == ("no", "licence-outranked")
     assert find_effect(result, "russian", "RU").conflicts == ()
-    assert judge(run_ended_head_licence("2027-02"), "sub", "DE") == ("no", "ended-with-parent")
 
 
 def test_the_second_reading_finds_a_sublicence_that_is_ended_against_the_law(monkeypatch):
@@ -215,15 +215,14 @@ def test_a_sublicence_ranks_with_its_head_licence():
     assert [judge(result, name, "GB")[0] for name in ("head", "rival", "sub")] == ["yes", "no", "yes"]
 
 
-@pytest.mark.parametrize(("law", "has_effect"), [("2027-03", "unknown"), ("2027-02", "yes")])
-def test_a_sublicence_that_may_have_survived_leaves_a_new_exclusive_licence_open(law, has_effect):
+def test_a_sublicence_that_may_have_survived_leaves_a_new_exclusive_licence_open():
     path = "registers.patent.rank.sublicence_survives"
     head = license_("", "FR", "a", "b", exclusive=True, sublicence=True)
     sublicence = license_("", "FR", "b", "c", exclusive=True)
     ending = ({"jump": "2027-03-02"}, step("end_licence", at="FR", licensee="b"))
     steps = (file_right("FR"), head, sublicence, *ending, license_("new", "FR", "a", "d", exclusive=True))
-    effect = find_effect(run(["FR"], *steps, law=without("FR", path) if law == "2027-03" else law), "new", "FR")
-    assert (effect.has_effect, effect.missing_facts) == (has_effect, (("FR", path),) if law == "2027-03" else ())
+    effect = find_effect(run(["FR"], *steps, law=without("FR", path)), "new", "FR")
+    assert (effect.has_effect, effect.missing_facts) == ("unknown", (("FR", path),))
 
 
 def test_a_rule_of_another_kind_is_not_known_and_decides_the_owner_only_without_recordal():
@@ -248,7 +247,6 @@ def test_a_missing_rule_on_a_consent_decides_only_if_the_consent_was_not_given()
         find_owner(run(["DE"], *steps, sell("sale", "DE", "a", "b", consent=["d"]), law=without("DE", path)), "DE")
         == "b"
     )
-    assert find_owner(run(["DE"], *steps, sell("sale", "DE", "a", "b"), law="2027-02"), "DE") == "b"
 
 
 def test_each_office_asks_its_own_law_whether_a_co_owner_must_consent():
@@ -295,7 +293,6 @@ def test_a_decision_on_the_title_settles_the_owner_and_voids_the_losers_pledge()
     result = run(["DE"], *steps, law=law)
     assert (judge(result, "pledge", "DE"), find_owner(result, "DE")) == (("no", "grantor-undone"), "a")
     assert pattern("ask.ineffective-burden").search(result.answer.questions[0].answer.en)
-    assert pattern("ask.contested-burden").search(run(["DE"], *steps, law="2027-02").answer.questions[0].answer.en)
 
 
 def designate(origin, *offices):
@@ -390,15 +387,11 @@ def test_a_surviving_sublicence_loses_the_states_of_a_regional_right_at_which_it
         assert survivor.named_territory == territory
 
 
-@pytest.mark.parametrize(
-    ("law", "expected"),
-    [("2027-03", ("unknown", "refused-yet-by-contract")), ("2027-02", ("no", "not-made-without-entry"))],
-)
-def test_a_sublicence_that_outlasts_its_head_licence_has_no_known_effect(law, expected):
+def test_a_sublicence_that_outlasts_its_head_licence_has_no_known_effect():
     head = license_("head", "RU", "a", "b", sublicence=True, term="2 years")
     sublicence = license_("sub", "RU", "b", "c", term="4 years")
-    result = run(["RU"], file_right("RU", "trade-mark"), {"jump": "2029-06-05"}, head, sublicence, law=law)
-    assert judge(result, "sub", "RU") == expected
+    result = run(["RU"], file_right("RU", "trade-mark"), {"jump": "2029-06-05"}, head, sublicence)
+    assert judge(result, "sub", "RU") == ("unknown", "refused-yet-by-contract")
 
 
 def test_a_licence_that_outlasts_the_right_is_unknown_only_where_its_recordal_would_count():

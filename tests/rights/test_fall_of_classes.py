@@ -6,7 +6,7 @@ is open for three months from it.
 
 import pytest
 
-from tests.support.rights.edition_stories import holds
+from tests.support.rights.office_stories import holds
 from tests.support.rights.rights_stories import act, decided, filed, named
 
 pytestmark = pytest.mark.slow
@@ -29,7 +29,7 @@ TEN_DAYS_EARLIER = "received_on: 2028-01-03, "
 def test_a_transformation_goes_by_the_first_end_of_its_class(steps, refusal):
     start = [filed("DE"), act("extend", "to: [IB, CH], route: madrid"), "jump: 2 years"]
     application = filed("CH", "n", classes="[9]").removesuffix("}") + ", transforms: m}" + refusal
-    holds("DE, IB, CH", [*start, *steps, application], "always: register-rules", "always: due-dates", law="2027-06")
+    holds("DE, IB, CH", [*start, *steps, application], "always: register-rules", "always: due-dates")
 
 
 @pytest.mark.parametrize("sale", [(), (act("assign", "from: a, to: k, territory: [CH]", "IB"),)])
@@ -48,7 +48,7 @@ def test_a_central_attack_spares_a_class_that_the_basic_mark_lost_after_five_yea
         act("use", "part_of: [25]", "CH", right) + " => goods-outside-right",
         filed("CH", "n", "k" if sale else "a", "[25]").removesuffix("}") + f", transforms: {right}}}",
     ]
-    holds("DE, IB, CH", steps, "always: register-rules", "always: due-dates", law="2027-06")
+    holds("DE, IB, CH", steps, "always: register-rules", "always: due-dates")
 
 
 @pytest.mark.parametrize(("classes", "refusal"), [("[9]", ""), ("[25]", " => route-closed")])
@@ -62,4 +62,4 @@ def test_a_backdated_surrender_of_the_last_class_leaves_a_later_loss_its_day(cla
         "jump: 87 days",
         filed("CH", "n", classes=classes).removesuffix("}") + ", transforms: m}" + refusal,
     ]
-    holds("DE, IB, CH", steps, "always: register-rules", "always: due-dates", law="2027-06")
+    holds("DE, IB, CH", steps, "always: register-rules", "always: due-dates")

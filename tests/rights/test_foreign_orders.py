@@ -21,9 +21,7 @@ steps:
 RECORDAL = "  - {at: 2028-06-01, record: {right: nova, at_office: JP}}\n"
 
 
-@pytest.mark.parametrize(
-    ("ending", "owner"), [("", "Ann"), ("registers: separate", "Ann"), (RECORDAL, "Cy"), ("law: 2027-05", "Bob")]
-)
+@pytest.mark.parametrize(("ending", "owner"), [("", "Ann"), ("registers: separate", "Ann"), (RECORDAL, "Cy")])
 def test_the_japanese_title_stays_with_the_seller_until_jpo_records(ending, owner):
     result = ipchain.run(ipchain.load_text(STORY + ending))
 

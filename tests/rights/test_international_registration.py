@@ -5,7 +5,7 @@ import pytest
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
-from tests.support.rights.edition_stories import at_end
+from tests.support.rights.office_stories import at_end
 from tests.support.rights.rights_stories import act, filed, named
 
 pytestmark = pytest.mark.slow
@@ -13,11 +13,11 @@ pytestmark = pytest.mark.slow
 slow = pytest.mark.slow
 
 
-def holds(steps, *expect, offices="[GB, IB, EM, CH, JP]", more="consensus: hub", law="2027-06"):
+def holds(steps, *expect, offices="[GB, IB, EM, CH, JP]", more="consensus: hub"):
     """Run a story in which the expectations and the legal invariants hold."""
     invariants = ["always: due-dates", "always: register-rules"]
     lines = [
-        f"ipchain: 1\ntitle: A story\nlaw: '{law}'\ncalendar: 2026-01-13\noffices: {offices}\n{more}",
+        f"ipchain: 1\ntitle: A story\ncalendar: 2026-01-13\noffices: {offices}\n{more}",
         "parties: {a: {home: GB}, b: {home: GB}, c: {home: GB}}\nsteps:",
         *(f"  - {{{step}}}" for step in steps),
         "expect:",
@@ -213,11 +213,6 @@ def test_an_opposition_follows_its_class_into_one_division(sold, contested, free
 def test_an_opposition_to_a_remaining_class_goes_on():
     steps = [*OPPOSED, opposed(by="b", classes=(9, 25)), cancel([25], "EM"), *LATER]
     holds(steps, shows("EM", "status: opposed, classes: [9]"))
-
-
-def test_the_edition_2027_05_keeps_its_rulings():
-    steps = [*OPPOSED, cancel([25], "EM"), cancel([25]), *LATER]
-    holds(steps, shows("EM", "status: opposed"), shows("JP", "classes: [9, 25]"), law="2027-05")
 
 
 @pytest.mark.parametrize(

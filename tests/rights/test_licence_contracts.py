@@ -7,7 +7,6 @@ import pytest
 
 from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
 from ipchain.foundation.trace import EffectShown
-from tests.support.rights.edition_stories import at_end
 from tests.support.rights.licence_stories import (
     MARK,
     ONE_LEDGER,
@@ -19,6 +18,7 @@ from tests.support.rights.licence_stories import (
     owed,
     sale,
 )
+from tests.support.rights.office_stories import at_end
 from tests.support.rights.rights_stories import act, filed, named
 
 slow = pytest.mark.slow
@@ -52,16 +52,15 @@ PATENT = [filed("CH", kind="patent"), act("extend", "to: [JP], route: direct", "
 
 
 @pytest.mark.parametrize(
-    ("law", "day", "licensees", "debt"),
+    ("day", "licensees", "debt"),
     [
-        ("2027-05", "2030-02-01", "", 2000),
-        pytest.param("2027-05", "2030-01-31", "b", 1000, marks=slow),
-        pytest.param("2027-04", "2030-02-01", "b", 1000, marks=slow),
+        ("2030-02-01", "", 2000),
+        pytest.param("2030-01-31", "b", 1000, marks=slow),
     ],
 )
-def test_term_and_royalty_run_from_the_contract(law, day, licensees, debt):
+def test_term_and_royalty_run_from_the_contract(day, licensees, debt):
     steps = [*MARK, licence("ab", f"signed: 2028-02-01, term: 2 years, {ROYALTY}"), f"jump: {day}"]
-    holds(steps, at_end(f"licensees: [{licensees}]"), owed(debt), law=law)
+    holds(steps, at_end(f"licensees: [{licensees}]"), owed(debt))
 
 
 @slow

@@ -63,12 +63,6 @@ def test_an_unrecorded_exclusive_licence_binds_a_buyer_as_a_non_exclusive_one_wo
     assert ruling.binding == binding
 
 
-def test_a_closed_edition_leaves_nothing_of_an_unrecorded_exclusive_licence():
-    run = run_story("JP", "patent", LICENCE, settings="law: 2027-04")
-
-    assert get_effect(run, "licence", "JP").validity == "not-passed"
-
-
 @pytest.mark.parametrize(("signed", "binds"), [("2028-02-15", True), ("2028-03-15", False)])
 def test_a_licence_that_is_refused_after_a_sale_binds_the_buyer_only_if_it_is_older(signed, binds):
     late_licence = LICENCE.replace("at_office: GB", f"at_office: JP, signed: {signed}")

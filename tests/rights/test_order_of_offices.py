@@ -171,7 +171,7 @@ def test_a_refused_licence_loses_its_effect_when_it_ends_at_the_office_that_reco
     check("", [grant, licence("GB"), end("GB")], 2000, "  - legal_effect: {of: grant, not_in: [DE]}")
 
 
-@pytest.mark.parametrize("mode", ["", "registers: separate", "law: 2027-05"])
+@pytest.mark.parametrize("mode", ["", "registers: separate"])
 def test_a_refused_licence_ends_with_its_term_where_it_bound_only_its_parties(mode):
     grant = licence("DE").replace("{at:", "{id: grant, at:").replace("royalty:", "term: 1 year, royalty:")
     text = STORY.format(mode=mode, steps=grant, debt=0).partition("expect:")[0]

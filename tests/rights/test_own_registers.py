@@ -4,7 +4,6 @@ import pytest
 
 import ipchain
 from ipchain.api.result import facts_of
-from ipchain.problems import ScenarioError
 from ipchain.scenario.loader import parse
 
 pytestmark = pytest.mark.slow
@@ -375,17 +374,11 @@ def test_an_order_for_a_designation_alone_is_a_matter_for_wipo():
     ("settings", "registers"),
     [
         ("recordal: each-office", "cross-checked"),
-        ("recordal: each-office\nlaw: 2027-04", "one-title"),
         ("recordal: each-office\nregisters: one-title", "one-title"),
         ("recordal: forwarded", "one-title"),
     ],
 )
-def test_separate_requests_imply_a_cross_check_only_under_the_newest_law(settings, registers):
+def test_separate_requests_imply_a_cross_check(settings, registers):
     scenario, _ = parse(HEAD.replace("ROUTE", "direct") + settings, "story")
 
     assert scenario.registers == registers
-
-
-def test_an_older_law_refuses_the_key():
-    with pytest.raises(ScenarioError, match="E209"):
-        ipchain.load_text(HEAD.replace("ROUTE", "direct") + "registers: separate\nlaw: 2027-04")

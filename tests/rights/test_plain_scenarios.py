@@ -1,4 +1,4 @@
-"""Duties and deposits as a lawyer writes them: after a vote, on two ledgers, and what the first lines say."""
+"""Duties and deposits as a lawyer writes them: on two ledgers, and what the first lines say."""
 
 import pytest
 
@@ -14,7 +14,6 @@ consensus: hub
 offices: [DE, US]
 parties: {lumen: {name: Lumen, home: DE}, umbra: {name: Umbra, home: DE}}
 """
-OLD = "law: 2026-12\n"
 TWO = "ledgers: {a: {offices: [DE]}, b: {offices: [US]}}\nlinks: [{id: ab, between: [a, b]}]\n"
 PATENT = "register: {right: drill, kind: patent, at_office: DE, owner: lumen}"
 PLAYED = PATENT.replace("}", ", fees: played}")
@@ -24,11 +23,6 @@ LICENCE = (
     "royalty: {amount: 1000 USD, every: 3 months}}"
 )
 STAMP = "id: stamp, deposit: {at_office: DE, by: lumen, text: x}"
-
-
-def vote(ballots="DE: yes, US: yes"):
-    motion = "id: new, propose: {at_office: DE, decision: upgrade, version: law 2027-01}"
-    return motion, f"vote: {{proposal: new, ballots: {{{ballots}}}}}"
 
 
 def text_of(*steps, top=""):
@@ -46,17 +40,8 @@ def error_of(*steps, top=""):
     return problem
 
 
-@pytest.mark.parametrize(("steps", "lapses"), [((*vote(), PLAYED), True), ((PLAYED, *vote()), False)])
-def test_fees_are_played_for_a_filing_after_the_vote_and_not_for_one_before(steps, lapses):
-    status = "discontinued" if lapses else "examination"
-    played(*steps, "jump: 3 years", top=f"{OLD}expect: [{{at_end: {{right: drill, status: {status}}}}}]\n")
-
-
-def test_a_new_act_before_the_vote_is_not_blamed_on_a_key():
-    pays = "id: pays, pay: {right: drill, at_office: DE, for: annual-fee}"
-    assert "applicable edition of the law" in played(PATENT, pays, *vote(), top=OLD + "ask: {outcome: pays}\n").text(
-        "en"
-    )
+def test_an_application_whose_fees_are_played_lapses_without_them():
+    played(PLAYED, "jump: 3 years", top="expect: [{at_end: {right: drill, status: discontinued}}]\n")
 
 
 def test_the_price_of_a_fee_is_not_promised_for_the_months_with_a_surcharge():
@@ -71,9 +56,9 @@ def test_a_royalty_is_looked_for_on_the_ledger_of_its_licence():
 
 
 @pytest.mark.slow
-def test_a_licence_that_a_ledger_under_the_older_law_recognises_has_its_effect_and_its_ground():
-    steps = (PATENT, *vote("DE: yes"), ABROAD, LICENCE, "recognise: {entry_of: licence, at_office: US}", "jump: 1 year")
-    answer = played(*steps, top=OLD + TWO)
+def test_a_licence_that_another_ledger_recognises_has_its_effect_and_its_ground():
+    steps = (PATENT, ABROAD, LICENCE, "recognise: {entry_of: licence, at_office: US}", "jump: 1 year")
+    answer = played(*steps, top=TWO)
     assert answer.questions[0].value["US"] == "in-effect"
     assert pattern("law-effects.by-contract").search(with_grounds(answer))
 

@@ -6,12 +6,12 @@ from ipchain.analysis.checkers.second_reading.lifecycle import LifeCycleGuarante
 from ipchain.foundation.trace import EntryExecuted, LastDayShown
 from ipchain.scenario.loader import parse
 from ipchain.tools.search.fuzz.law import execute_story
-from tests.support.rights.edition_stories import holds, text_of
+from tests.support.rights.office_stories import holds, text_of
 from tests.support.rights.rights_stories import act, decided, filed, named
 
 pytestmark = pytest.mark.slow
 
-SEPARATE = {"law": "2027-06", "more": "\nregisters: separate"}
+SEPARATE = {"more": "\nregisters: separate"}
 SALE_OF_25 = "from: a, to: b, part_of: [25]"
 
 
@@ -41,7 +41,7 @@ def test_an_expired_mark_without_a_class_cannot_be_restored():
         act("assign", "from: a, to: b, part_of: [9]", "CH"),
         act("restore", office="EM") + " => nothing-to-restore",
     ]
-    holds("EM, CH", steps, "always: register-rules", law="2027-06")
+    holds("EM, CH", steps, "always: register-rules")
 
 
 def test_a_licence_of_two_divisions_is_not_ended_by_its_own_recordal():

@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 
 import ipchain
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
@@ -144,21 +145,17 @@ def test_a_sale_of_classes_takes_effect_by_its_recordal_on_a_later_division():
 def test_a_sale_of_classes_is_recorded_after_the_members_adopt_the_edition():
     sale = "from: ann, to: bob, part_of: [25], contract: x"
     text = HEAD.format(mode="one-title") + "".join(f"  - {request}\n" for request in sell(sale, ["GB", "JP"]))
-    scenario, _ = parse(text + "law: 2027-05\n", "story")
+    scenario, _ = parse(text, "story")
     story = StandaloneRegisters(scenario, [office.code for office in scenario.offices])
+    story.registers.change_law(load_profiles_under("2027-05", ["GB", "JP", "EM"]))
     *earlier_steps, recordal = scenario.steps
     for earlier_step in earlier_steps:
         story.execute_step(earlier_step)
-    story.registers.change_law(load_profiles_under("2027-06", ["GB", "JP", "EM"]))
+    story.registers.change_law(load_profiles_under(NEWEST_EDITION, ["GB", "JP", "EM"]))
     story.execute_step(recordal)
 
     assert story.executed_entries[-1][1].reason == ""
     assert name(dict(story.registers.build_view("nova/2", story.today).owners_in_law)["JP"]) == "bob"
-
-
-def test_a_closed_edition_still_passes_one_division():
-    story = Story(*TWO_CLASSES, step("assign", "GB", "from: ann, to: cy"), tail="law: 2027-05\n")
-    assert story.map_owners("GB") == {9: "cy", 25: "ann"}
 
 
 UNANSWERED_DESIGNATION = """\
@@ -348,10 +345,10 @@ def test_a_refused_request_in_the_united_states_is_a_recordal_in_time():
 
 
 @pytest.mark.parametrize(
-    ("law", "second_buyer", "days", "owner"),
-    [("2027-06", "cy", 1, ""), ("2027-06", "cy", 200, "cy"), ("2027-06", "bob", 1, "bob"), ("2027-05", "bob", 1, "")],
+    ("second_buyer", "days", "owner"),
+    [("cy", 1, ""), ("cy", 200, "cy"), ("bob", 1, "bob")],
 )
-def test_the_owner_is_unknown_while_another_buyer_can_still_record_in_time(law, second_buyer, days, owner):
+def test_the_owner_is_unknown_while_another_buyer_can_still_record_in_time(second_buyer, days, owner):
     story = Story(
         step("extend", "GB", "to: [US], route: direct"),
         "jump: 2 years",
@@ -361,7 +358,6 @@ def test_the_owner_is_unknown_while_another_buyer_can_still_record_in_time(law, 
         f"jump: {days} days",
         mode="separate",
         head=HEAD.replace("DE:", "US:"),
-        tail=f"law: {law}\n",
     )
     assert story.map_owners_in_law("US") == {9: owner, 25: owner}
 

@@ -210,27 +210,25 @@ def test_a_court_orders_entries_in_the_register_that_it_binds():
 
 
 @pytest.mark.parametrize(
-    ("steps", "law", "said"),
+    ("steps", "said"),
     [
-        ([attack("non-use")], "2026-12", "the law 2026-12 has no 'challenge'"),
-        ([attack("revocation")], None, "did you mean 'non-use'"),
-        ([act("revoke", "by: b, ground: title")], None, "did you mean 'challenge'"),
-        ([act("mortgage", "from: a, to: b")], None, "did you mean 'pledge'"),
-        ([act("release", "by: b")], None, "did you mean 'discharge'"),
-        (["decide: {at_office: DE, upheld: yes}"], None, "does not say what is decided"),
-        ([decided("f")], None, "not with 'challenge' or 'oppose'"),
-        ([decided("x"), named("x", attack("title"))], None, "no earlier step"),
+        ([attack("revocation")], "did you mean 'non-use'"),
+        ([act("revoke", "by: b, ground: title")], "did you mean 'challenge'"),
+        ([act("mortgage", "from: a, to: b")], "did you mean 'pledge'"),
+        ([act("release", "by: b")], "did you mean 'discharge'"),
+        (["decide: {at_office: DE, upheld: yes}"], "does not say what is decided"),
+        ([decided("f")], "not with 'challenge' or 'oppose'"),
+        ([decided("x"), named("x", attack("title"))], "no earlier step"),
         (
             [filed(right="n"), named("x", attack("title")), act("decide", "upheld: no, challenge: x", right="n")],
-            None,
             "is about the right 'm'",
         ),
-        ([act("assign", "from: a, to: b, notice_of: f")], None, "not with 'assign' or"),
-        ([act("assign", "from: a, to: b, consent: [nobody]")], None, "there is no party"),
+        ([act("assign", "from: a, to: b, notice_of: f")], "not with 'assign' or"),
+        ([act("assign", "from: a, to: b, consent: [nobody]")], "there is no party"),
     ],
 )
-def test_a_mistake_is_one_error_that_leads_on(steps, law, said):
-    scenario, problems = parse(text_of([named("f", filed()), *steps], law=law), "story")
+def test_a_mistake_is_one_error_that_leads_on(steps, said):
+    scenario, problems = parse(text_of([named("f", filed()), *steps]), "story")
     assert scenario is None
     assert [said in repr(one).replace("\\'", "'") for one in problems] == [True], problems
 

@@ -6,12 +6,9 @@ import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.trace import EntryExecuted
-from ipchain.office.state import encode_request
-from ipchain.rights.actions import ContractIdentity, attach_identity
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
 from ipchain.simulator.runner import run
-from tests.support.rights.rights_harness import RightsHarness, sale
 
 OFFICES = ("EM", "GB", "JP", "US")
 HEAD = """\
@@ -116,21 +113,19 @@ def test_a_request_is_repeated_only_where_it_is_recorded_and_a_refused_one_can_b
 
 
 @pytest.mark.parametrize(
-    ("identity", "sale_back", "law", "owner"),
+    ("identity", "sale_back", "owner"),
     [
-        ("contract: x", DATED, "2027-06", "ann"),
-        (DATED, "signed: 2026-12-02", "2027-06", "ann"),
-        (DATED, DATED, "2027-06", "bob"),
-        (DATED, "signed: 2026-12-02", "2027-05", "bob"),
+        ("contract: x", DATED, "ann"),
+        (DATED, "signed: 2026-12-02", "ann"),
+        (DATED, DATED, "bob"),
     ],
 )
-def test_only_a_sale_back_on_the_day_of_signing_separates_two_unnamed_sales(identity, sale_back, law, owner):
+def test_only_a_sale_back_on_the_day_of_signing_separates_two_unnamed_sales(identity, sale_back, owner):
     story = Story(
         step("assign", "EM", "from: ann, to: bob", identity),
         step("assign", "EM", "from: bob, to: cy", sale_back),
         step("assign", "EM", "from: cy, to: ann", sale_back),
         step("assign", "GB", "from: ann, to: bob", identity),
-        tail=f"law: {law}\n",
     )
     assert story.find_owners() == {owner: 1}
 
@@ -243,14 +238,6 @@ def test_the_end_follows_the_licence_and_leaves_another_contract_alone(recordal)
 def test_an_end_that_the_file_writes_at_both_offices_is_not_forwarded():
     ends = (step("end-licence", office, "licensee: lea") for office in ("EM", "GB"))
     Story(step("license", "EM", LICENCE), *ends, tail="recordal: forwarded\n")
-
-
-def test_an_older_edition_cannot_read_an_identity():
-    harness = RightsHarness()
-    harness.file()
-    request = attach_identity(sale("aurora", "borealis"), ContractIdentity("x"))
-    (receipt,) = harness.submit(harness.raw("EM", *encode_request(request)))
-    assert receipt.reason == "unreadable"
 
 
 STORM = "faults: [{at: 10 s, for: 10 s, retry_storm: {office: EM, every: 2 s, elsewhere: yes}}]\n"

@@ -3,6 +3,7 @@
 import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.replica import judging
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.rights.rights_stories import act, decided, filed, named, played
@@ -20,8 +21,8 @@ def sell(seller, buyer, scope="", office="DE", right="m"):
 CLASS_SOLD = [sell("a", "b", "part_of: [25, 30]"), NEXT_DAY]
 
 
-def run_story(steps, expect=(), law="2027-05", broken=()):
-    result = played([*REGISTERED, *steps], expect, offices=OFFICES, law=law)
+def run_story(steps, expect=(), broken=()):
+    result = played([*REGISTERED, *steps], expect, offices=OFFICES, law=NEWEST_EDITION)
     failures = {verdict.id: verdict.observed for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD}
     assert failures.keys() == set(broken), failures
     required = {"register-rules", *(expectation.id for expectation in result.scenario.expect)} - set(broken)
@@ -156,12 +157,6 @@ def test_an_inherited_order_is_lifted_in_the_division_but_its_own_order_stays():
 
 
 @pytest.mark.slow
-def test_the_edition_2027_04_keeps_its_rulings():
-    orders = [act("freeze", "by: c"), act("freeze", "by: d") + " => already-frozen", act("unfreeze", "by: d")]
-    run_story([*orders, *CLASS_SOLD, sell("b", "c", "part_of: [25]") + " => not-owner"], law="2027-04")
-
-
-@pytest.mark.slow
 def test_the_oracle_finds_an_act_that_misses_its_division(monkeypatch):
     monkeypatch.setattr(judging, "find_concerned_right", lambda action, *_: action.right)
     run_story([*CLASS_SOLD, sell("b", "c", "part_of: [25]") + " => not-owner"], broken=["register-rules"])
@@ -179,7 +174,7 @@ def test_the_oracle_finds_a_discharge_that_misses_a_division(monkeypatch):
 def test_a_share_in_a_class_passes_once_although_its_seller_owns_the_division(identity):
     terms = f"part_of: [25], share: 1/4, {identity}"
     steps = [sell("a", "b", terms), NEXT_DAY, sell("a", "b", terms, "GB"), sell("a", "b", terms, "JP")]
-    run = RunFacts(played([*REGISTERED, *steps], offices=OFFICES, law="2027-05"))
+    run = RunFacts(played([*REGISTERED, *steps], offices=OFFICES, law=NEWEST_EDITION))
     assert {name: str(right.title.share_of("b")) for name, right in run.law.state.rights.items()} == {
         "m": "0",
         "m/2": "1/4",

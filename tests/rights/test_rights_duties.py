@@ -11,6 +11,7 @@ from ipchain.foundation.trace import DutyShown, RegisterShown
 from ipchain.problems import InvalidValue
 from ipchain.report.register_tables import build_duties_table
 from ipchain.rights.actions import RoyaltyTerms
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.scenario.completing.requirements import describe_requirement
 from ipchain.scenario.completing.run_names import build_display_names
 from ipchain.scenario.data.law_editions import load_profiles_under
@@ -118,7 +119,7 @@ def test_a_payment_in_another_currency_is_an_error_at_its_amount(steps):
 
 @pytest.mark.parametrize(("reason", "payment"), REASONS)
 def test_the_register_itself_refuses_a_payment_that_does_not_fit(reason, payment):
-    harness = RightsHarness(*load_profiles_under("2027-01", ["DE"]).values())
+    harness = RightsHarness(*load_profiles_under(NEWEST_EDITION, ["DE"]).values())
     harness.file("DE", "drill", kind="patent", classes=())
     harness.today += timedelta(days=700)
     terms = RoyaltyTerms(900, "EUR", (1, 0, 0))
@@ -129,17 +130,6 @@ def test_the_register_itself_refuses_a_payment_that_does_not_fit(reason, payment
 def test_fees_count_as_paid_unless_they_are_played():
     facts = played(PATENT, GRANT, "jump: 15 years")
     assert (state(facts), shown(facts, "annual-fee")) == ("in-force", [])
-
-
-def test_a_right_from_before_the_vote_neither_lapses_nor_owes_past_fees():
-    vote = ("{id: new, propose: {at_office: DE, decision: upgrade, version: law 2027-01}}",
-            "vote: {proposal: new, ballots: {DE: yes}}")  # fmt: skip
-    steps = (PATENT, "decide: {right: drill, at_office: DE, upheld: no}", "jump: 8 years", *vote, "jump: 3 years")
-    old = "law: 2026-12\noffices: [DE]"
-    facts = played(*steps, top=old)
-    assert (state(facts), shown(facts, "annual-fee")) == ("in-force", [])
-    (account,) = shown(played(*steps, FEE, top=old), "annual-fee")
-    assert (account.paid, account.owed, account.due_on) == (680, (("DE", 0),), "2038-01-31")
 
 
 def test_an_imported_right_owes_nothing_before_its_first_payment_and_lapses_after_it(tmp_path):

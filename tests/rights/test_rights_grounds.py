@@ -13,7 +13,7 @@ from ipchain.rights.calendar import add_term, day_before, find_earliest_start
 from ipchain.rights.legal_profile import Term
 from ipchain.rights.reasons import CLAUSE_BY_REASON
 from ipchain.sentences.catalogue import LANGUAGES, find_template
-from tests.support.rights.edition_stories import PATENT, claiming, law_without, text_of
+from tests.support.rights.office_stories import PATENT, claiming, law_without, text_of
 from tests.support.rights.rights_stories import act, filed
 from tests.support.wording.sentences import pattern, with_grounds, wording
 
@@ -120,7 +120,7 @@ def test_a_last_day_is_unverified_if_any_fact_that_it_read_is(key, confidence):
     value = {"term": "10 years", "grace": "6 months"}[key]
     fact = {f"registers.trade-mark.protection.{key}": [value, "Invented", "2026-01-01", confidence, ""]}
     steps = [filed("GB"), "jump: 2036-10-15", act("renew", office="GB")]
-    text = text_of("GB", steps, law=f"2027-02 {json.dumps({'GB': fact})}")
+    text = text_of("GB", steps, law=f"{clauses.NEWEST_EDITION} {json.dumps({'GB': fact})}")
     answer = ipchain.run(ipchain.load_text(text), keep_messages=False).answer
     ground = next(one.en for one in answer.questions[0].because if "14 July 2036" in one.en and "grace" in one.en)
     assert ("UK law (legal basis unverified)" in ground) == (confidence == "unverified"), ground

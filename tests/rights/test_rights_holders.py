@@ -1,4 +1,4 @@
-"""An office corrects a wrongly recorded owner, and a holder changes its name (edition 2027-03)."""
+"""An office corrects a wrongly recorded owner, and a holder changes its name."""
 
 import json
 import runpy
@@ -21,7 +21,6 @@ from ipchain.node.control_messages import RightTold
 from ipchain.report.verification import verify_certificate
 from ipchain.rights import corrected_dealings, name_changes, owner_correction
 from ipchain.rights.actions import Correct, Holding, Import, Record, encode_action, request_bytes
-from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.packed_store import pack_right, unpack_right
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
@@ -36,10 +35,10 @@ from tests.support.wording.sentences import pattern, wording
 OFFICES = "{DE: {}, EM: {}, RU: {}, JP: {}, IB: {}, QP: {name: Court, role: court, near: DE}}"
 
 
-def write_story(steps, law="2027-03", offices=OFFICES, more=""):
+def write_story(steps, offices=OFFICES, more=""):
     steps = [step.partition(" => ")[0] for step in steps]
     return (
-        f"ipchain: 1\ntitle: A story\nlaw: {law}\ncalendar: 2026-01-13\nduration: 100 s\noffices: {offices}\nparties:\n"
+        f"ipchain: 1\ntitle: A story\ncalendar: 2026-01-13\nduration: 100 s\noffices: {offices}\nparties:\n"
         + "".join(f"  {party}: {{name: Firm {party.upper()}, home: DE}}\n" for party in "abcde")
         + "steps:\n"
         + "".join(f"  - {{{step}}}\n" for step in steps)
@@ -318,7 +317,7 @@ def test_a_wrong_reach_of_a_request_at_wipo_is_noticed(monkeypatch, routes):
     assert "new name" in find_alarms(load_story((*MADRID, renaming("IB"))))[0]
 
 
-# ---- editions, bytes and bad input --------------------------------------------------------------
+# ---- bytes and bad input ------------------------------------------------------------------------
 
 
 def test_entries_without_the_new_fields_keep_their_bytes():
@@ -327,27 +326,15 @@ def test_entries_without_the_new_fields_keep_their_bytes():
         assert request_bytes(action) == len(encode(fields))
 
 
-def test_an_older_edition_refuses_both_requests():
-    story = Story(filed(), law="2027-02")
-    for request in (Correct("m", "", "owner", "b", ""), Correct("m", "", "owner", "b", "", "a"), Record("m", "New")):
-        story.executor.execute("DE", "", request)
-    reasons = [receipt.reason for _, receipt in story.executor.executed_entries[1:]]
-
-    assert reasons == ["field-not-correctable", "unreadable", "unreadable"]
-    assert story.registers.list_dealings("m") == []
-
-
 @pytest.mark.parametrize(
-    ("step", "law", "hint"),
+    ("step", "hint"),
     [
-        (correction("b"), "2027-02", NEWEST_EDITION),
-        (renaming("DE"), "2027-02", NEWEST_EDITION),
-        (act("correct", "in_place_of: a"), "2027-03", "owner: ..."),
-        (act("record", "holder: a"), "2027-03", "new_name: ..."),
+        (act("correct", "in_place_of: a"), "owner: ..."),
+        (act("record", "holder: a"), "new_name: ..."),
     ],
 )
-def test_the_loader_says_what_a_step_lacks(step, law, hint):
-    scenario, problems = parse(write_story((filed(), step), law=law), "story")
+def test_the_loader_says_what_a_step_lacks(step, hint):
+    scenario, problems = parse(write_story((filed(), step)), "story")
     assert scenario is None
     assert hint in repr(problems)
 

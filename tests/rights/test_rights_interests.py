@@ -4,6 +4,7 @@ import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.report.answers.items import list_item_remarks
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.rights.rights_stories import act, decided, filed, holds, named, played
 
@@ -210,7 +211,7 @@ def order(details):
 )
 def test_a_claim_loses_its_effect_once_the_title_is_settled_for_another_party(later_steps, where):
     story = [filed(), act("extend", "to: [EM]"), *double_sale()[1:], *later_steps]
-    holds(story, [f"legal_effect: {{of: first, {where}: [DE]}}"], law="2027-06")
+    holds(story, [f"legal_effect: {{of: first, {where}: [DE]}}"], law=NEWEST_EDITION)
 
 
 @pytest.mark.slow

@@ -39,7 +39,6 @@ from tests.support.rights.rights_harness import RightsHarness, filing, licence, 
 
 CASES = tuple(product((Kind.TRADE_MARK, Kind.PATENT, Kind.DESIGN), OppositionMode))
 OPENING = {Event.FILE, Event.PUBLISH, Event.GRANT, Event.EXAMINE}
-SINCE_2027 = {Event.CHALLENGE, Event.DISMISS, Event.CANCEL, Event.LIMIT, Event.USE, Event.ENCUMBER, Event.DUTY_MISSED}
 MONTHLY = {"due": (Term(months=1),), "every": Term(months=1), "runs_from": "filing", "grace": Term()}
 ROWS = [
     pytest.param(kind, mode, row, id=f"{kind.value}-{mode.value}-{row.state.value or 'none'}-{row.event.value}")
@@ -48,7 +47,7 @@ ROWS = [
 ]
 
 
-def harness_for(kind, mode, *, window, grace, since_2027=False, edition="2027-01"):
+def harness_for(kind, mode, *, window, grace):
     """One office under test, and a second one that an extension can name."""
     law = {"window": Term(months=3) if window else None, "grace": Term(months=6) if grace else None}
     profiles = (profile("EM", mode, **law, renewable=True), profile("RU", mode))
@@ -58,7 +57,7 @@ def harness_for(kind, mode, *, window, grace, since_2027=False, edition="2027-01
         )
         for key, value in MONTHLY.items()
     }
-    return RightsHarness(*(replace(one, facts=fee).under(edition) if since_2027 else one for one in profiles))
+    return RightsHarness(*(replace(one, facts=fee) for one in profiles))
 
 
 def can_happen(row, *, window, grace):
@@ -160,9 +159,7 @@ def brought_to(kind, mode, state, *needed):
         law = {"window": window, "grace": grace}
         path = path_to(LIFE_CYCLE_TABLES[kind][mode], state, **law)
         if path is not None and all(can_happen(row, **law) for row in needed):
-            harness = harness_for(
-                kind, mode, **law, since_2027=any(row.event in SINCE_2027 for row in (*path, *needed))
-            )
+            harness = harness_for(kind, mode, **law)
             harness.file(kind=kind.value)
             for step in path:
                 bring_about(harness, step)
@@ -182,7 +179,7 @@ def lapsed(kind, mode, row):
         )
         if one and one.next_state is row.state
     )
-    harness = harness_for(kind, mode, **law, since_2027=True, edition="2027-02")
+    harness = harness_for(kind, mode, **law)
     harness.file(kind=kind.value)
     for step in (*path_to(cycle, row.next_state, **law), missed):
         bring_about(harness, step)
@@ -216,7 +213,7 @@ def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
     entered = [
         event
         for event in Event
-        if event not in {*DATE_DRIVEN_EVENTS, *OPENING, *SINCE_2027, Event.DECLINE, Event.UNFREEZE, Event.RESTORE}
+        if event not in {*DATE_DRIVEN_EVENTS, *OPENING, Event.DECLINE, Event.UNFREEZE, Event.RESTORE}
     ]
     refused = 0
     for state in cycle.list_states():
@@ -344,9 +341,3 @@ def test_a_letter_that_is_no_category_is_found():
         LifeCycle(
             "planted", (Event.FILE,), (TransitionRow(State.NONE, Event.FILE, State.FILED, Role.OFFICE, "?", "a test"),)
         )
-
-
-@pytest.mark.parametrize("event", sorted(SINCE_2027 - {Event.DISMISS}, key=str))
-def test_an_earlier_edition_cannot_read_the_acts_of_2027(event):
-    harness = brought_to(Kind.TRADE_MARK, OppositionMode.POST, State.REGISTERED)
-    assert harness.refused("EM", act_for(harness, event)) == "unreadable"

@@ -4,7 +4,6 @@ import pytest
 
 from ipchain.report.answers.contract_reach import describe_contract_reach
 from ipchain.simulator.facts.run_facts import RunFacts
-from tests.support.rights.edition_stories import at_end
 from tests.support.rights.licence_stories import (
     MARK,
     ONE_LEDGER,
@@ -16,6 +15,7 @@ from tests.support.rights.licence_stories import (
     owed,
     sale,
 )
+from tests.support.rights.office_stories import at_end
 from tests.support.rights.rights_stories import act, filed, named
 
 slow = pytest.mark.slow
@@ -54,10 +54,9 @@ def test_a_late_licence_is_recorded_for_the_territory_that_is_left(refiling):
 
 
 @slow
-@pytest.mark.parametrize(("law", "signed"), [("2027-05", "2028-07-01"), ("2027-04", "2028-02-01")])
-def test_an_ended_territory_bars_a_later_contract_and_any_under_a_closed_edition(law, signed):
-    request = license_both(f"signed: {signed}") + " => territory-outside-right"
-    holds([*MARK, act("surrender", office="CH"), YEAR, request], law=law)
+def test_an_ended_territory_bars_a_later_contract():
+    request = license_both("signed: 2028-07-01") + " => territory-outside-right"
+    holds([*MARK, act("surrender", office="CH"), YEAR, request])
 
 
 @slow
@@ -67,10 +66,9 @@ def test_an_office_whose_part_has_ended_still_ends_a_licence_for_abroad():
 
 
 @slow
-@pytest.mark.parametrize(("law", "debt"), [("2027-05", 2000), ("2027-04", 1000)])
 @pytest.mark.parametrize("division", [[CLASS_SOLD, YEAR, SURRENDER], [sale("ac", "territory: [CH]"), YEAR]])
-def test_a_royalty_runs_while_any_division_is_licensed(division, law, debt):
-    holds([*MARK, license_both(), *division, SURRENDER_IN_UNION, YEAR], owed(debt), law=law)
+def test_a_royalty_runs_while_any_division_is_licensed(division):
+    holds([*MARK, license_both(), *division, SURRENDER_IN_UNION, YEAR], owed(2000))
 
 
 @slow
@@ -123,13 +121,12 @@ def test_requests_at_wipo_find_the_division_that_has_all_designations():
 
 @slow
 @pytest.mark.parametrize(
-    ("step", "law", "notes"),
+    ("step", "notes"),
     [
-        (act("assign", "from: a, to: b", "IB"), "2027-05", ["basic-mark-sold"]),
-        (license_both("signed: 2028-02-01, term: 2 years"), "2027-04", ["term-from-entry"]),
-        (license_both("signed: 2028-02-01, term: 2 years"), "2027-05", []),
+        (act("assign", "from: a, to: b", "IB"), ["basic-mark-sold"]),
+        (license_both("signed: 2028-02-01, term: 2 years"), []),
     ],
 )
-def test_an_answer_notes_a_contract_that_reaches_further_than_written(step, law, notes):
-    result = holds([*MADRID, step], offices=WITH_WIPO, law=law)
+def test_an_answer_notes_a_contract_that_reaches_further_than_written(step, notes):
+    result = holds([*MADRID, step], offices=WITH_WIPO)
     assert [note.key for note in describe_contract_reach(RunFacts(result))] == notes

@@ -1,4 +1,4 @@
-"""The edition 2027-01: periods on their last day and the day after, the day of receipt, routes and certificates."""
+"""Periods on their last day and the day after, the day of receipt, routes and certificates."""
 
 from datetime import date, timedelta
 
@@ -26,8 +26,8 @@ from tests.support.rights.period_refusals import (
     stated,
     with_goods,
 )
-from tests.support.rights.periods_harness import TUESDAY, consortium, drawn_entry, received, transformation
-from tests.support.rights.rights_harness import RightsHarness, filing, licence, refusal, sale
+from tests.support.rights.periods_harness import TUESDAY, consortium, drawn_entry, transformation
+from tests.support.rights.rights_harness import filing, licence, refusal, sale
 
 
 def status(harness, day, at):
@@ -221,16 +221,6 @@ def test_a_certificate_is_outdated_when_what_it_says_has_changed(act, of_right, 
     harness.must("EM", act)
     found = [harness.registers.find_outdated_reason(batch.entries[0], "EM", harness.today) for batch in harness.batches]
     assert found == [of_right, of_goods, ""]
-
-
-@pytest.mark.parametrize(
-    "action", [transformation(), Extend("mark", ("RU",), "direct"), HandOver("mark", "a", "b", "")]
-)
-def test_an_older_edition_cannot_read_a_new_act(action):
-    harness = RightsHarness()
-    harness.file()
-    assert harness.refused("EM", action) == "unreadable"
-    assert harness.submit(received(harness, "EM", RENEWAL, harness.today))[0].reason == "unreadable"
 
 
 def violations(seed):

@@ -3,11 +3,9 @@
 from datetime import date, timedelta
 
 import pytest
-from msgspec.structs import replace
 
 from ipchain.foundation.encoding import encode
 from ipchain.rights.actions import Processed, Renew, encode_action
-from ipchain.rights.clauses import EDITION_2027_03, EDITION_2027_04
 from tests.support.rights.periods_harness import consortium
 from tests.support.rights.rights_harness import RightsHarness, sale
 
@@ -15,9 +13,8 @@ ENTRY_DAY = date(2027, 6, 1)
 SALE = sale("aurora", "borealis")
 
 
-def enter(action, days_before, edition=EDITION_2027_04):
-    profiles = consortium().profiles.values()
-    harness = RightsHarness(*(replace(profile, since_2027=True, edition=edition) for profile in profiles))
+def enter(action, days_before):
+    harness = RightsHarness(*consortium().profiles.values())
     harness.file("EM")
     verb, payload = encode_action(action)
     processed = Processed(verb, payload, (ENTRY_DAY - timedelta(days=days_before)).toordinal())
@@ -32,13 +29,12 @@ def test_processing_of_any_length_is_accepted_and_does_not_backdate_the_entry():
 
 
 @pytest.mark.parametrize(
-    ("action", "days_before", "edition", "reason"),
+    ("action", "days_before", "reason"),
     [
-        (SALE, -1, EDITION_2027_04, "date-impossible"),
-        (Renew("mark"), 5, EDITION_2027_04, "unreadable"),
-        (SALE, 5, EDITION_2027_03, "unreadable"),
+        (SALE, -1, "date-impossible"),
+        (Renew("mark"), 5, "unreadable"),
     ],
-    ids=["future-request", "no-recordal", "closed-edition"],
+    ids=["future-request", "no-recordal"],
 )
-def test_an_impossible_statement_is_refused(action, days_before, edition, reason):
-    assert enter(action, days_before, edition).reason == reason
+def test_an_impossible_statement_is_refused(action, days_before, reason):
+    assert enter(action, days_before).reason == reason

@@ -230,22 +230,9 @@ expect:
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("exported")
-def test_under_an_older_edition_they_stay_out(tmp_path):
-    (tmp_path / "second.ipchain.yaml").write_text(f"{SECOND}law: 2026-12\n")
-    result = ipchain.run("second.ipchain.yaml")
-    assert (
-        len(table(result, "rights")),
-        len(table(result, "interests")),
-        set(table(result, "rights")["priority"]),
-    ) == (2, 0, {""})
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("law", ["2026-12", "2027-03"])
-def test_an_export_gives_the_date_of_expiry_that_an_import_of_its_edition_reads(law):
+def test_an_export_gives_the_date_of_expiry_that_an_import_reads():
     filing = {"right": "m", "kind": "trade-mark", "at_office": "DE", "owner": "a", "words": "M", "nice_classes": [9]}
-    scenario = {"ipchain": 1, "title": "Expiry", "law": law, "consensus": "hub", "offices": ["DE"]}
+    scenario = {"ipchain": 1, "title": "Expiry", "consensus": "hub", "offices": ["DE"]}
     steps = [{"register": filing}, {"jump": "2 years"}]
     run = RunFacts(ipchain.run({**scenario, "parties": {"a": {"name": "A", "home": "DE"}}, "steps": steps})._played)
     right = run.law.state.rights["m"]

@@ -61,10 +61,6 @@ def test_a_decision_counts_only_where_it_was_made_or_recorded(tmp_path, steps, o
     assert list_owners(run_story(tmp_path, *steps)) == owners
 
 
-def test_a_closed_edition_keeps_its_ruling(tmp_path):
-    assert list_owners(run_story(tmp_path, *BOB_WINS, head="law: 2027-04")) == "bob bob bob"
-
-
 @pytest.mark.parametrize(("steps", "owners"), [((), "bob ann ann"), ((act("record", "JP"),), "bob bob ann")])
 def test_a_decision_on_some_classes_leaves_their_owner_abroad(tmp_path, steps, owners):
     result = run_story(tmp_path, *award("GB", "Bob", "part_of: [9]"), "jump: 1 day", *steps)
@@ -73,12 +69,10 @@ def test_a_decision_on_some_classes_leaves_their_owner_abroad(tmp_path, steps, o
     assert list_owners(result, "nova/2") == owners
 
 
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize(("edition", "owners"), [("2027-05", "bob ann bob"), ("2027-06", "bob ann ann")])
-def test_a_recordal_at_wipo_carried_an_award_to_other_designations_but_never_the_basic_mark(tmp_path, edition, owners):
-    result = run_story(tmp_path, *BOB_WINS, act("record", "IB"), route="madrid", head=f"law: {edition}")
+def test_a_recordal_at_wipo_carries_an_award_to_no_other_designation_nor_the_basic_mark(tmp_path):
+    result = run_story(tmp_path, *BOB_WINS, act("record", "IB"), route="madrid")
 
-    assert list_owners(result) == owners
+    assert list_owners(result) == "bob ann ann"
 
 
 def test_a_later_recordal_does_not_count_on_a_past_day(tmp_path):

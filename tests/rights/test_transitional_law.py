@@ -5,6 +5,7 @@ from datetime import date
 
 import pytest
 
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.law import build_office_law
 from ipchain.rights.legal_profile import Kind, Term
 from ipchain.rights.lifecycle import Event, State
@@ -14,7 +15,7 @@ from ipchain.scenario.data.law_editions import InvalidLaw, load_profiles_under
 DAY = date.fromisoformat
 
 
-def profile(code, law="2027-02"):
+def profile(code, law=NEWEST_EDITION):
     return load_profiles_under(law, [code])[code]
 
 
@@ -22,7 +23,7 @@ def corrected(edition, path, value):
     return f"{edition} {json.dumps({'DE': {path: [value, 'Invented', '2026-01-01', 'unverified', '']}})}"
 
 
-def last_day_of_import(code, kind, filed, registered, today, law="2027-02"):
+def last_day_of_import(code, kind, filed, registered, today, law=NEWEST_EDITION):
     rules = build_office_law(profile(code, law)).kinds[Kind(kind)]
     part = RegisterPart(code, rules.life_cycle, get_protected_state(rules.life_cycle), "1", DAY(filed))
     part = complete_imported_part(
@@ -73,10 +74,10 @@ def test_the_edition_before_has_no_transitional_law_even_as_a_correction():
 @pytest.mark.parametrize(
     ("edition", "path", "said"),
     [
-        ("2027-02", "registers.patent.filed_before.2019-02-30.protection.term", "not a day of the calendar"),
-        ("2027-02", "registers.patent.filed_before.soon.protection.term", "not a date"),
-        ("2027-02", "registers.patent.filed_before.2019-01-01.opposition.window", "has no key 'opposition'"),
-        ("2027-02", "registers.patent.filed_before", "not a date"),
+        (NEWEST_EDITION, "registers.patent.filed_before.2019-02-30.protection.term", "not a day of the calendar"),
+        (NEWEST_EDITION, "registers.patent.filed_before.soon.protection.term", "not a date"),
+        (NEWEST_EDITION, "registers.patent.filed_before.2019-01-01.opposition.window", "has no key 'opposition'"),
+        (NEWEST_EDITION, "registers.patent.filed_before", "not a date"),
         ("2026-12", "registers.patent.filed_before.2019-01-01.protection.term", "has no fact"),
     ],
 )

@@ -107,12 +107,9 @@ def test_a_designation_is_not_known_until_the_membership_is_stated(run_story, or
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("law", "target", "answer"),
-    [("2027-04", "AU", "unknown"), ("2027-04", "GB", "yes"), ("2027-05", "MT", "unknown"), ("2027-05", "QM", "yes")],
-)
-def test_a_closed_edition_doubts_only_the_listed_non_members(run_story, law, target, answer):
-    assert get_value(run_story("CH", target, "hague", extra=f"law: {law}"))[target]["is"] == answer
+@pytest.mark.parametrize(("target", "answer"), [("MT", "unknown"), ("QM", "yes")])
+def test_a_designation_is_doubted_at_an_unlisted_state_and_not_at_an_invented_office(run_story, target, answer):
+    assert get_value(run_story("CH", target, "hague"))[target]["is"] == answer
 
 
 @pytest.mark.slow
@@ -175,8 +172,3 @@ def test_classes_that_were_sold_at_wipo_fall_with_their_basic_mark(run_story):
         "assign: {right: nova/2, at_office: IB, from: birch, to: alder}",
     )
     assert list_reasons(run_story("CH", "GB", "madrid", *steps)) == ["", "", "nothing-to-record", "", "life-cycle"]
-
-
-@pytest.mark.broad
-def test_a_closed_edition_still_refuses_the_sale_at_wipo(run_story):
-    assert list_reasons(run_story("CH", "GB", "madrid", SALE, extra="law: 2027-04")) == ["", "no-part-here"]

@@ -133,11 +133,6 @@ def test_a_party_that_acquires_twice_gets_one_ruling(first, second, expected):
     assert list_rulings(facts, "GB") == [f"Bob {expected}"]
 
 
-def test_an_edition_without_a_rule_on_heirs_does_not_take_one_for_a_purchaser():
-    facts = run_in("GB", MARK, license_to_cleo(ELSEWHERE, territory=["GB"]), assign(inherited=True), law="2027-02")
-    assert list_rulings(facts, "GB") == []
-
-
 def test_an_office_without_a_file_gets_no_ruling():
     facts = run_in("KE", MARK, license_to_cleo("KE", territory=["KE"]), MONTH, assign(office="KE"))
     assert list_rulings(facts, "KE") == []

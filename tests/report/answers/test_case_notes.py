@@ -171,7 +171,7 @@ def double_sale():
 
 @pytest.mark.slow
 def test_an_assumed_day_of_receipt_marks_the_owner_and_its_rival_row():
-    without_rule_on_day = load("double-sale", overrides=["law=2027-01"])
+    without_rule_on_day = load("double-sale", overrides=["law=2027-08"])
     (answered,) = build_answer(RunFacts(run(without_rule_on_day))).questions
     first, second = answered.table.rivals
     assert answered.table.rows[0].caveats == ("date-assumed",)

@@ -106,28 +106,6 @@ def test_check_matches_a_licence_only_while_it_runs(day, expected):
     assert [match.step for match in matches] == expected
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("ballot", "start", "expected"),
-    [("yes", "", ["late-gb"]), ("no", "", []), ("yes", ", in_force_from: 2030-01-01", [])],
-)
-def test_check_matches_contracts_from_the_vote_that_adopts_the_edition(ballot, start, expected):
-    text = write(
-        step("early", "pledge", "EM", PLEDGE, "at: 2027-01-05"),
-        step("early-gb", "pledge", "GB", PLEDGE),
-        f"{{id: motion, propose: {{at_office: EM, decision: upgrade, version: law 2027-05{start}}}}}",
-        f"vote: {{proposal: motion, ballots: {{EM: {ballot}, GB: {ballot}}}}}",
-        step("late", "license", "EM", LICENCE),
-        step("late-gb", "license", "GB", LICENCE),
-        more="law: 2027-04",
-        is_dated=True,
-    )
-    facts = run_text(text)
-
-    assert [match.step for match in list_contract_matches(facts.scenario)] == expected
-    assert list(filter(facts.law.is_further_request, facts.steps)) == expected
-
-
 def test_further_recordals_and_forwarded_ends_draw_no_warning():
     text = write(
         step("licence", "license", "EM", LICENCE, "at: 2027-01-05"),

@@ -142,7 +142,6 @@ def test_a_patent_is_not_explained_by_trade_mark_law():
 STORY = """\
 ipchain: 1
 title: Refused abroad
-law: {law}
 calendar: 2026-01-13
 offices: [DE, CH, NO, {office}, SG, MA]
 parties: {{ann: {{name: Ann, home: DE}}, bob: {{name: Bob, home: DE}}}}
@@ -165,15 +164,14 @@ LATE_PHASE = """\
 
 @pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
-    ("law", "office", "steps", "citation"),
+    ("office", "steps", "citation"),
     [
-        ("2026-12", "JP", EARLIER_MARK, "(Trademark Act Art. 15)"),
-        ("2027-03", "JP", EARLIER_MARK, "(Trademark Act Art. 15)"),
-        ("2027-03", "US", LATE_PHASE, "PCT Art. 22"),
+        ("JP", EARLIER_MARK, "(Trademark Act Art. 15)"),
+        ("US", LATE_PHASE, "PCT Art. 22"),
     ],
 )
-def test_a_refusal_on_a_linked_ledger_cites_the_same_rule_as_on_one(law, office, steps, citation):
-    story = STORY.format(law=law, office=office, steps=steps)
+def test_a_refusal_on_a_linked_ledger_cites_the_same_rule_as_on_one(office, steps, citation):
+    story = STORY.format(office=office, steps=steps)
     on_one, on_two = (
         [rule.en for rule in ipchain.run(ipchain.load_text(text)).answer.steps[-1].rules]
         for text in (story, story + LINKED.format(office=office))
@@ -190,11 +188,10 @@ RECOGNITION = """\
   - recognise: {entry_of: licence, at_office: JP}"""
 
 
-@pytest.mark.sampled_in_ci(4)
-@pytest.mark.parametrize("law", ["2026-12", "2027-03"])
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("steps", "citation"), [(MOVE, "Trademark Act Art. 15"), (RECOGNITION, "Patent Act Arts. 27")])
-def test_a_refused_move_or_recognition_cites_the_law_of_the_receiver(law, steps, citation):
-    story = STORY.format(law=law, office="JP", steps=steps) + LINKED.format(office="JP")
+def test_a_refused_move_or_recognition_cites_the_law_of_the_receiver(steps, citation):
+    story = STORY.format(office="JP", steps=steps) + LINKED.format(office="JP")
     assert citation in ipchain.run(ipchain.load_text(story)).answer.steps[-1].became.en
 
 

@@ -40,14 +40,13 @@ def claim(by, upheld="yes", **more):
 FORGED = sale("forged", "ann", "bob") | {"signed_by": "thief"}
 
 
-def effects(*steps, law="2027-02", **wanted):
+def effects(*steps, **wanted):
     """Plays Ann's mark and these steps. The checks and the answer must both give each step its wanted effect."""
     filing = act("filing", "register", kind="trade-mark", owner="ann", words="NOVA", nice_classes=[9, 25])
     result = played(
         {
             "ipchain": 1,
             "title": "x",
-            "law": law,
             "offices": ["EM", "DE", "FR"],
             "parties": {name: {"name": name.title(), "home": "DE"} for name in ("ann", "bob", "cem", "dan", "eve")},
             "faults": [{"at": "1 s", "key": {"office": "EM", "event": "stolen"}}],
@@ -83,9 +82,8 @@ def test_a_forged_sale_and_the_resale_fall_and_good_faith_decides_on_what_the_bu
     assert render_run_page(collect_run_data(runner.run(run.scenario)), "zh")
 
 
-@pytest.mark.parametrize(("law", "upheld"), [("2027-01", "yes"), ("2027-02", "no")])
-def test_it_stays_contested_if_the_challenge_fails_and_under_an_older_law(law, upheld):
-    run = effects(FORGED, *claim("ann", upheld), law=law, forged="unknown")
+def test_it_stays_contested_if_the_challenge_fails():
+    run = effects(FORGED, *claim("ann", "no"), forged="unknown")
     assert pattern("answer.thief-stands", count=1).search(describe_key_theft(run).extra_clause)
 
 

@@ -56,16 +56,9 @@ def test_a_buyer_who_is_bound_is_not_named(office, sale):
     assert "Bob" not in answered.answer.en
 
 
-@pytest.mark.parametrize(
-    ("sale", "settings"),
-    [
-        pytest.param({"share": "1/2"}, {}, id="a share"),
-        pytest.param({"part_of": [9]}, {}, id="a class"),
-        pytest.param({}, {"law": "2027-03"}, id="an earlier edition"),
-    ],
-)
-def test_a_licence_that_stays_effective_names_the_buyer_who_takes_free(sale, settings):
-    facts = run_in("GB", MARK, license_late("GB"), MONTH, assign(**BEFORE_RECORDAL, **sale), **settings)
+@pytest.mark.parametrize("sale", [{"share": "1/2"}, {"part_of": [9]}], ids=["a share", "a class"])
+def test_a_licence_that_stays_effective_names_the_buyer_who_takes_free(sale):
+    facts = run_in("GB", MARK, license_late("GB"), MONTH, assign(**BEFORE_RECORDAL, **sale))
     answered = ask(facts, legal_effect="licence")
     assert (answered.value, answered.not_bound) == ({"GB": "in-effect"}, {"GB": ["Bob"]})
     exception = wording("ask.full-except-free", places="the United Kingdom", subject=wording("ask.it"), party="Bob")

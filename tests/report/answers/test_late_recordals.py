@@ -209,17 +209,15 @@ def test_a_scenario_can_assume_the_fact():
     assert not answer.missing_facts
 
 
-@pytest.mark.parametrize(("more", "rule"), [("dated_by: order", "'dated_by: order'"), ("law: 2027-03", "14 days")])
-def test_a_rule_of_the_ledger_that_decides_is_named_in_place_of_the_statute(more, rule):
-    facts = sell_twice(more=more)
+def test_a_rule_of_the_ledger_that_decides_is_named_in_place_of_the_statute():
+    facts = sell_twice(more="dated_by: order")
     answer = ask(facts, owner={"right": "luna", "at_office": "GB"})
 
     assert find_owners(facts, at_office="GB") == ("Bob", {"GB": "Cem"})
-    assert rule in answer.because[0].en
+    assert "'dated_by: order'" in answer.because[0].en
     assert "25(3)" not in join_grounds(answer)
 
 
-@pytest.mark.parametrize(("more", "rule"), [("dated_by: order", "'dated_by: order'"), ("", "14 days")])
 def test_a_rule_of_the_ledger_that_makes_a_renewal_late_is_named(more, rule):
     facts = run_text(f"""\
 ipchain: 1
@@ -341,12 +339,10 @@ def test_a_renewal_that_a_jump_follows_at_once_is_not_dated_after_that_jump():
     assert not late_entry.search(join_grounds(ask(facts, status="luna")))
 
 
-@pytest.mark.parametrize(("law", "since"), [("2027-04", "2029-09-04"), ("2027-03", "2029-08-28")])
-def test_linked_ledgers_carry_a_late_recordal_and_answer_about_a_past_day(law, since):
+def test_linked_ledgers_carry_a_late_recordal_and_answer_about_a_past_day():
     facts = run_text(f"""\
 ipchain: 1
 title: A mark on two ledgers is sold
-law: {law}
 calendar: 2026-01-13
 consensus: hub
 offices: [EM, DE]
@@ -360,7 +356,10 @@ steps:
   - {{at: 25 s, {SEPTEMBER}}}
   - {{at: 30 s, received_on: 2029-08-28, {deal("assign", "EM")}}}
 """)
-    assert {effect.office: effect.since for effect in facts.law.effects["sale"]} == {"EM": since, "DE": "2029-04-03"}
+    assert {effect.office: effect.since for effect in facts.law.effects["sale"]} == {
+        "EM": "2029-09-04",
+        "DE": "2029-04-03",
+    }
     assert find_owners(facts, as_of=JUNE) == ("Ann", {"EM": "Bob", "DE": "Bob"})
     assert "28 August 2029" in join_grounds(ask(facts, legal_effect={"of": "sale", "at_office": "EM"}))
 

@@ -135,10 +135,3 @@ def test_a_reply_holds_for_its_kind_of_right_only_and_keeps_the_earlier_citation
         ("third_party", "s. 28: <b> #1"),
         ("constitutive", ""),
     ]
-
-
-@pytest.mark.slow
-def test_an_edition_without_assumptions_asks_nothing():
-    answered = ask(f"{STORY}ask: {{status: mark}}\nlaw: 2026-12\n")
-
-    assert (answered.value["KE"]["is"], answered.law_questions) == ("unknown", ())

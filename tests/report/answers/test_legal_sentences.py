@@ -10,13 +10,13 @@ from pathlib import Path
 import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.cli.check import check
 from ipchain.problems import ScenarioError
 from ipchain.report.answers.compose import build_answer
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.data import interop
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.ruling import Refused
 from ipchain.scenario.checking.left_out import LAW_SIMPLIFICATIONS, describe_law_simplifications
 from ipchain.scenario.loader import build_question, examine, load, parse
@@ -37,7 +37,6 @@ from tests.support.answers.legal_properties import (
 from tests.support.wording.sentences import pattern, wording
 
 FOLDER = Path(__file__).with_name("stories")
-LAWS = ("2026-12", "2027-01")
 FOUND_BY = {
     1: ("settles", "holder_name", "outcome", "always", "noticed", "as-of-ignored", "day-misprinted"),
     2: ("no-for-yes-in-chinese", "licensees", "portfolio"),
@@ -59,8 +58,8 @@ def path_of(name):
 
 
 @cache
-def result_of(name, law="2027-01"):
-    return run(load(path_of(name), overrides=(f"law={law}",)))
+def result_of(name):
+    return run(load(path_of(name)))
 
 
 def answer_to(result):
@@ -83,7 +82,7 @@ def lines_of(answer):
     return {line.step: line.became.en for line in answer.steps}
 
 
-def story(*steps, law="2027-01", **more):
+def story(*steps, **more):
     """Ann's mark at EUIPO, and then these steps."""
     filing = {
         "right": "nova",
@@ -95,7 +94,6 @@ def story(*steps, law="2027-01", **more):
     }
     return {
         "title": "Is it so?",
-        "law": law,
         "offices": ["EM", "DE", "CN", "IB"],
         "parties": {one: {"name": one.title(), "home": "EM"} for one in ("ann", "bob", "cem")},
         "duration": "1 min",
@@ -167,7 +165,7 @@ def test_a_planted_mistake_in_an_answer_is_found(name):
 @pytest.mark.parametrize("name", MISTAKES)
 def test_a_planted_mistake_is_found(name):
     shown_by = {"stale-answer": "stale-certificate-valid", "effect-at-wipo": "central-attack", "no-day": "unfreeze"}
-    result = result_of(shown_by.get(name, name), "2026-12")
+    result = result_of(shown_by.get(name, name))
     with MISTAKES[name]():
         assert list(falsehoods_in(result, Counter()))
 
@@ -177,7 +175,6 @@ def test_a_planted_mistake_is_found(name):
 
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(6)
-@pytest.mark.parametrize("law", LAWS)
 @pytest.mark.parametrize(
     ("name", "said"),
     [
@@ -194,8 +191,8 @@ def test_a_planted_mistake_is_found(name):
         ("forged-sale-has-effect", pattern("law-effects.signed-by-thief")),
     ],
 )
-def test_what_has_ended_or_was_forged_has_no_effect_under_any_edition(name, said, law):
-    result = result_of(name, law)
+def test_what_has_ended_or_was_forged_has_no_effect(name, said):
+    result = result_of(name)
     answer = answer_to(result)
     (step,) = (one.id for one in result.scenario.steps if one.verb in {"assign", "license"})
     assert said.search(answer.law.en)
@@ -218,36 +215,15 @@ def test_designations_fall_with_the_basic_mark_and_wipo_has_no_territory():
 
 
 @pytest.mark.slow
-def test_an_old_edition_says_that_it_lacks_the_dependency_and_check_says_so_beforehand(capsys, tmp_path):
-    answer = answer_to(result_of("central-attack", "2026-12"))
-    assert wording("left-out.dependency") in answer.left_out[0].en
-    assert "WIPO" not in answer.law.en
-    assert (
-        answer.left_out[0].en.partition("(")[0]
-        in render_run_page(collect_run_data(result_of("central-attack", "2026-12")), "en").decode()
-    )
-    old = tmp_path / "old.ipchain.yaml"
-    old.write_text(Path(path_of("central-attack")).read_text(encoding="utf-8") + "law: 2026-12\n", encoding="utf-8")
-    assert check(str(old), strict=True) == 0
-    assert (
-        answer.left_out[0].en.replace(wording("answer.act-decide", right="AURORA"), '"cancel"')
-        in capsys.readouterr().out
-    )
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("law", LAWS)
-def test_the_register_of_a_stopped_office_is_read_from_the_longest_copy(law):
-    result = result_of("no-filing-was-entered", law)
+def test_the_register_of_a_stopped_office_is_read_from_the_longest_copy():
+    result = result_of("no-filing-was-entered")
     answer_to(result)
     assert reply(result, status="lamp").value["JP"]["is"] == "yes"
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("law", LAWS)
-def test_a_certificate_and_a_query_say_what_they_show_and_that_the_office_was_behind(law):
-    result = result_of("stale-certificate-valid", law)
+def test_a_certificate_and_a_query_say_what_they_show_and_that_the_office_was_behind():
+    result = result_of("stale-certificate-valid")
     lines, shown = lines_of(answer_to(result)), render_run_page(collect_run_data(result), "en").decode()
     behind = wording("law.asked-behind", office="CNIPA", count=1)
     assert lines["cert"].startswith(f"{wording('law.asked-issued', owners='Aurora')}; {behind}")
@@ -260,7 +236,7 @@ def test_a_certificate_and_a_query_say_what_they_show_and_that_the_office_was_be
 
 @pytest.mark.slow
 def test_two_ledgers_with_two_owners_say_so_whatever_is_asked():
-    result = result_of("two-owners-two-ledgers", "2026-12")
+    result = result_of("two-owners-two-ledgers")
     answer, owner = answer_to(result), reply(result, owner=result.scenario.steps[0].right)
     europe = wording("law.owner-on", owners="Volga Trading", ledger="europe")
     east = wording("law.owner-on", owners="Aurora Foods", ledger="east")
@@ -327,7 +303,6 @@ def test_upheld_without_an_opposition_gets_advice_and_the_answer_says_that_the_p
 
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(4)
-@pytest.mark.parametrize("law", ["2027-01", "2027-02"])
 @pytest.mark.parametrize(
     ("office", "later"),
     [
@@ -335,9 +310,9 @@ def test_upheld_without_an_opposition_gets_advice_and_the_answer_says_that_the_p
         ("DE", [act("end", "surrender", "DE", consent=["bob"]), sale(to="cem", part_of=[9])]),
     ],
 )
-def test_a_division_keeps_no_act_alive_at_an_office_where_it_has_no_part(office, later, law):
+def test_a_division_keeps_no_act_alive_at_an_office_where_it_has_no_part(office, later):
     steps = act("abroad", "extend", to=["IB", "DE", "CN"]), licence(territory=[office]), *later
-    result = played(story(*steps, law=law, expect=[{"at_end": {"right": "nova/2", "owner": "cem"}}]))
+    result = played(story(*steps, expect=[{"at_end": {"right": "nova/2", "owner": "cem"}}]))
 
     answer_to(result)
     assert reply(result, legal_effect="licence").value == {office: "ended"}
@@ -482,7 +457,7 @@ def test_a_step_that_only_an_unverified_weekend_keeps_in_time_is_marked(day, is_
     """The three months from 2 February 2026 end on a Saturday."""
     fact = json.dumps({"EM": {"calendar.weekend": ["saturday and sunday", "Invented", "2026-01-01", confidence, ""]}})
     steps = {"jump": day}, act("attack", "oppose", by="bob")
-    answer = answer_to(played(story(*steps, calendar="2026-02-02", law=f"2027-01 {fact}")))
+    answer = answer_to(played(story(*steps, calendar="2026-02-02", law=f"{NEWEST_EDITION} {fact}")))
     assert lines_of(answer)["attack"] == wording("answer.line-status", state="opposed")
     said = pattern("answer.moved-by-weekend", office=wording("answer.unverified", what="EUIPO"), day="4 May 2026")
     assert bool(said.search(all_of(answer))) == (is_marked and confidence == "unverified")
@@ -492,7 +467,7 @@ def test_a_step_that_only_an_unverified_weekend_keeps_in_time_is_marked(day, is_
 def test_the_model_confirms_which_office_has_lost_its_copy_of_a_deposit():
     deposit = filing(at_office="DE") | {"confidential": {"to": ["DE", "EM"], "text": "Drawings", "erasable": "yes"}}
     store_loss = {"at": "20 s", "new-store": {"at_office": "DE"}}
-    result = played(story(deposit, store_loss, law="2027-05", ask={"confidential": "later"}))
+    result = played(story(deposit, store_loss, ask={"confidential": "later"}))
 
     assert wording("law.deposit-not-held", offices="DPMA") in all_of(answer_to(result))
 
@@ -548,15 +523,14 @@ def test_what_the_buyer_from_a_thief_grants_is_contested_and_the_check_of_its_ef
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("law", "finding"), [("2027-01", Finding.DOES_NOT_HOLD), ("2026-12", Finding.HOLDS)])
-def test_an_ended_licence_fails_its_check_and_an_old_edition_keeps_its_verdict_with_a_warning(law, finding):
+def test_an_ended_licence_fails_its_check():
     expect = [{"legal_effect": {"of": "licence", "in": ["EM"]}}]
-    result = played(story(licence(term="1 year"), {"jump": "2 years"}, law=law, expect=expect))
+    result = played(story(licence(term="1 year"), {"jump": "2 years"}, expect=expect))
     answer = answer_to(result)
-    assert result.finding is finding
+    assert result.finding is Finding.DOES_NOT_HOLD
     assert answer.questions[0].value == {"EM": "ended"}
     assert "since 1 January 2027" in answer.law.en
-    assert any("legal_effect" in one.en for one in answer.left_out) == (law == "2026-12")
+    assert not any("legal_effect" in one.en for one in answer.left_out)
 
 
 @pytest.mark.slow
@@ -640,9 +614,7 @@ TOUCHING = {
     "divisions": story(PATENT, YEAR, filing("again", "DE", right="child", kind="patent")),
     "longer-terms": story(PATENT, {"jump": "21 years"}, expect=[{"at_end": {"right": "later", "status": "expired"}}]),
     "appeals": story(act("end", "refuse"), act("late", "grant"), **failing("late", "life-cycle")),
-    "intervening-rights": story(
-        {"jump": "10 years 7 months"}, filing(owner="bob"), act("back", "restore"), law="2027-02"
-    ),
+    "intervening-rights": story({"jump": "10 years 7 months"}, filing(owner="bob"), act("back", "restore")),
     "older-law": story(sale(), calendar="2010-01-05", expect=[{"outcome": {"step": "sale", "is": "committed"}}]),
     "enforcement": story(
         act("loan", "pledge", to="cem", **{"from": "ann"}), sale("late", from_="cem"), **failing("late", "not-owner")
@@ -650,7 +622,6 @@ TOUCHING = {
     "establishment": story(
         EXTENDED,
         sale("late"),
-        law="2027-02",
         parties={"ann": {"name": "Ann", "home": "DE"}, "bob": {"name": "Bob", "home": "AR"}},
         **failing("late", "not-entitled"),
     ),
@@ -744,21 +715,15 @@ def test_a_kind_that_the_office_does_not_keep_names_the_files_that_have_it():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("law", LAWS)
-def test_a_plain_story_touches_no_omission(law):
+def test_a_plain_story_touches_no_omission():
     assert (
-        list(
-            describe_law_simplifications(
-                played(story(EXTENDED, sale(), licence(from_="bob", to="cem"), law=law)).scenario
-            )
-        )
+        list(describe_law_simplifications(played(story(EXTENDED, sale(), licence(from_="bob", to="cem"))).scenario))
         == []
     )
 
 
-def test_every_fourth_drawn_story_is_under_an_old_edition_and_some_have_each_fault():
+def test_some_drawn_stories_have_each_fault():
     stories = [story_of(seed) for seed in SEEDS]
-    assert {one["law"] for one in stories} == {*LAWS, "2027-02"}
     assert {"key", "crash", "partition"} <= {key for one in stories for fault in one["faults"] for key in fault}
 
 

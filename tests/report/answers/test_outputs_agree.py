@@ -141,11 +141,12 @@ def test_the_line_of_a_recognised_licence_says_since_when_it_is_effective():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("law", "last_day"), [("2026-12", date(2026, 6, 1)), ("2027-03", date(2026, 6, 2))])
-def test_an_opposition_is_in_time_until_the_day_that_an_office_shows(law, last_day):
+def test_an_opposition_is_in_time_until_the_day_that_an_office_shows():
+    last_day = date(2026, 6, 2)
+
     def play_opposition(day):
         opposition = {"id": "opposition", "oppose": {"right": "nova", "at_office": "DE", "by": "bob"}}
-        return play({"jump": str(day)}, opposition, law=law)
+        return play({"jump": str(day)}, opposition)
 
     in_time = play_opposition(last_day)
     too_late = play_opposition(last_day.replace(day=last_day.day + 1))

@@ -1,4 +1,4 @@
-"""The legal model finds a planted fault in each rule that the edition 2027-03 adds to the effect of a dealing."""
+"""The legal model finds a planted fault in each rule that limits the effect of a dealing."""
 
 from collections import Counter
 

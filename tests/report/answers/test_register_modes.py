@@ -91,7 +91,6 @@ def test_a_refusal_is_by_design_only_where_the_office_alone_would_accept():
         ((SALE, RIVAL), "registers: cross-checked", {"act"}),
         ((SALE, RECORD, RIVAL), "", set()),
         ((SALE, RIVAL), "recordal: forwarded", set()),
-        ((SALE, RIVAL), "law: 2027-04", set()),
     ],
 )
 def test_each_kind_of_refusal_is_judged_again_by_separate_registers(steps, more, refused):

@@ -72,9 +72,8 @@ RENEWAL = step("renew", "DE", "renewal")
 # ---- European patents
 
 
-@pytest.mark.parametrize("law", ["2027-01", "2027-04"])
-def test_a_granted_european_patent_is_unknown_in_each_state(law):
-    result = run(["EP", "DE", "US"], *GRANTED, law=law)
+def test_a_granted_european_patent_is_unknown_in_each_state():
+    result = run(["EP", "DE", "US"], *GRANTED)
 
     assert [status(result, office) for office in ("DE", "FR", "US", "EP")] == ["unknown", "unknown", "no", "yes"]
     assert owner(result, "DE") == "unknown"
@@ -101,15 +100,14 @@ def test_the_epc_settles_pendency_priority_and_revocation():
     assert result.ask("status", "r", at_office="DE").value["EP"]["is"] == "no"
 
 
-@pytest.mark.parametrize("law", ["2027-03", "2027-04"])
 @pytest.mark.parametrize(
     "dealing",
     [sale("EP", "deal"), licence("EP", ["EP"]) | {"id": "deal"}, step("pledge", "EP", "deal", from_="ann", to="bob")],
     ids=["sale", "licence", "pledge"],
 )
-def test_a_dealing_at_the_epo_has_an_unknown_effect_in_the_states(dealing, law):
+def test_a_dealing_at_the_epo_has_an_unknown_effect_in_the_states(dealing):
     expect = [{"legal_effect": {"of": "deal", key: ["GB"]}} for key in ("unknown_in", "in", "not_in")]
-    result = run(["EP", "GB", "US"], filing("EP"), dealing, law=law, expect=expect)
+    result = run(["EP", "GB", "US"], filing("EP"), dealing, expect=expect)
 
     assert result.ask("legal_effect", "deal").value == {"EP": "unknown", "GB": "unknown"}
     assert "European patent" in result.ask("legal_effect", "deal", at_office="GB").answer.en

@@ -8,9 +8,10 @@ import pytest
 import ipchain
 from ipchain.report.answers.compose import build_answer
 from ipchain.rights import legal_effect
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.legal_effect import LegalEffect
 from ipchain.scenario.checking.limits import list_validator_delays
-from ipchain.scenario.data.law_editions import EDITIONS, load_profiles_under
+from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.offices import list_offices_with_file, list_real_offices, load_profile
 from ipchain.scenario.data.st3 import load_st3_offices
 from ipchain.scenario.loader import load, parse
@@ -48,11 +49,9 @@ def test_every_listed_office_has_names_a_seat_and_no_law():
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize("law", EDITIONS)
-def test_acts_are_recorded_and_no_date_changes_the_right(law):
-    assert not load_profiles_under(law, ["KE"])["KE"].is_known
-    result = played({**STORY, "law": law})
+def test_acts_are_recorded_and_no_date_changes_the_right():
+    assert not load_profiles_under(NEWEST_EDITION, ["KE"])["KE"].is_known
+    result = played(STORY)
     run = RunFacts(result)
     right = run.law.state.rights["aurora"]
     assert [
@@ -132,9 +131,7 @@ def test_the_table_is_not_read_for_offices_with_files():
         assert read("{EM: {}, DE: {}, QM: {name: M, near: US}}")[0] is not None
 
 
-@pytest.mark.sampled(2)
-@pytest.mark.parametrize("law", ["2026-12", "2027-01"])
-def test_no_owner_in_law_is_named_under_an_unknown_law(law):
-    result = played(STORY | {"law": law, "steps": STORY["steps"][:1], "ask": {"owner": "aurora"}})
+def test_no_owner_in_law_is_named_under_an_unknown_law():
+    result = played(STORY | {"steps": STORY["steps"][:1], "ask": {"owner": "aurora"}})
     (asked,) = build_answer(RunFacts(result)).questions
     assert asked.value["aurora"]["in_law"] == {"KE": "unknown"}

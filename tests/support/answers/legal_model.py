@@ -46,7 +46,6 @@ class Model:
         self.future, self.offices = future, [office.code for office in result.scenario.offices]
         self.whole, self.ledgers = whole or self, [Model(part, whole=self) for part in result.parts.values()] or [self]
         self.result, self.day = result, result.scenario.calendar
-        self.is_corrected = result.scenario.law >= "2027-03"
         self.steps = {step.id: step for step in result.scenario.whole.steps}
         self.files = {office.code: office.legal for office in result.scenario.whole.offices}
         self.entries, self.days, self.events, self.asked, self.decided = {}, {}, {}, {}, {}
@@ -167,11 +166,7 @@ class Model:
                 "key-stolen": entry.entry in stolen,
                 "title-contested": (step.right, giver) in doubted,
             }
-            if (
-                self.result.scenario.law >= "2027-02"
-                and step.verb == "decide"
-                and entry.owners != owners.get(step.right)
-            ):
+            if step.verb == "decide" and entry.owners != owners.get(step.right):
                 doubted -= {(step.right, owner[0]) for owner in entry.owners}
             owners[step.right] = entry.owners
             if any(tests.values()):
@@ -181,29 +176,28 @@ class Model:
         return found
 
     def overturned(self, office=None):
-        """Since 2027-02: the steps that a decision on the title can have overturned. The offices say which.
+        """The steps that a decision on the title can have overturned. The offices say which.
 
-        Since 2027-05 they can differ, so the ruling of `office` counts where it has one.
+        They can differ, so the ruling of `office` counts where it has one.
         """
         found, earlier = {}, []
-        lost = "grantor-undone" if self.is_corrected else "title-lost"
-        for name in self.entries if self.result.scenario.law >= "2027-02" else ():
+        for name in self.entries:
             if (step := self.steps.get(name)) is None or not (self.is_entered(name) or step.verb == "license"):
                 continue
             claims = self.taken("challenge", step.right) if step.verb == "decide" and step.act.upheld else ()
             if any(claim.act.ground == "title" for claim in claims):
                 same = (one for one in earlier if one.right.partition("/")[0] == step.right.partition("/")[0])
-                found |= {one.id: "sale-undone" if one.verb == "assign" else lost for one in same}
+                found |= {one.id: "sale-undone" if one.verb == "assign" else "grantor-undone" for one in same}
             earlier.append(step)
         rows = list(self.of("EffectShown"))
-        ruled_here = {row.act for row in rows if row.office == office and self.result.scenario.law >= "2027-05"}
+        ruled_here = {row.act for row in rows if row.office == office}
         said = {(row.act, row.reason) for row in rows if row.office == office or row.act not in ruled_here}
         return {name: why for name, why in found.items() if (name, why) in said}
 
     def survives(self, step, office):
         """Whether a sub-licence outlives the early end of its head licence; None if the file does not say."""
         fact = self.fact(office, f"registers.{self.entries[step.id].kind}.rank.sublicence_survives")
-        return self.is_corrected and (fact.value if fact else None)
+        return fact.value if fact else None
 
     def time_limits(self, step, office=None, *, by_term_only=False):
         """Why the time of a licence or a pledge is over, each with the days on which it can have ended.
@@ -237,7 +231,7 @@ class Model:
     def is_noted(self, right, *fragments):
         """True if a register has noted a missing fact on this right whose path has one of the fragments."""
         rows = self.items[right].missing_facts if right in self.items else ()
-        return self.is_corrected and any(text in path for *_, path in rows for text in fragments)
+        return any(text in path for *_, path in rows for text in fragments)
 
     def may_lack_status(self, right, office):
         """True if a fact is missing on a surrender or a duty of the right."""
@@ -246,7 +240,7 @@ class Model:
             return True
         duties = (one for name in family for one in self.of("DutyShown") if (one.right, one.office) == (name, office))
         is_unknown = any(one.state == "unknown" for one in duties)
-        return self.is_corrected and (is_unknown or not self.is_current(office))
+        return is_unknown or not self.is_current(office)
 
     def may_be_hidden(self, right, office):
         """True if the office, or the one from which the right was extended, has been absent since an earlier day."""
@@ -323,17 +317,17 @@ class Model:
         sources = [self._by_recordal(one, office) for one in self._sources(step, office)]
         if sources == [{"no"}] and self._passes_nothing(self._sources(step, office)[0], office):
             return {"no"} | (found - {"yes"})
-        rows = self.items[step.right].missing_facts if self.is_corrected and step.right in self.items else ()
+        rows = self.items[step.right].missing_facts if step.right in self.items else ()
         if any((at, name) == (office, step.id) and ".consent." in path for at, name, path in rows):
             return (found - {"yes"}) | {"unknown", "no"}
         may_be_limited = self._may_be_limited(step, office) or self._has_claimed_abroad(step, office)
         return found | {"no", "unknown"} if may_be_limited else found
 
     def _has_claimed_abroad(self, step, office):
-        """Since 2027-05, a grantor who won the title at another office may have none here."""
+        """A grantor who won the title at another office may have none here."""
         claims = (claim for claim in self.taken("challenge", step.right) if claim.act.ground == "title")
         claimants = {claim.act.by for claim in claims if claim.office != office}
-        return self.result.scenario.law >= "2027-05" and parties(step)[0] in claimants
+        return parties(step)[0] in claimants
 
     def _sources(self, step, office):
         """The sales and licences by which the grantor of a dealing came to the right at this office."""
@@ -369,27 +363,27 @@ class Model:
                 can_limit = collides and office in other.act.territory
             else:
                 can_limit = other.verb == "pledge" or other.act.share != 1
-            if can_limit and self.is_corrected:
+            if can_limit:
                 return True
-        return self.is_corrected and any(one.verb == "challenge" for one in others)
+        return any(one.verb == "challenge" for one in others)
 
     def _rule(self, step, office):
-        """The class of effect. Since 2027-03 a rule of another kind of right is not known."""
+        """The class of effect. A rule of another kind of right is not known."""
         file, kind = self.files[office], self.entries[step.id].kind
         ranks = f"registers.{kind}.rank"
         if self._is_exempt(step, office):
             return "declaratory"
         if step.verb == "pledge":
             fact = self.fact(office, f"{ranks}.pledge_effect")
-        elif self.is_corrected and step.verb == "assign" and step.act.inherited:
+        elif step.verb == "assign" and step.act.inherited:
             fact = self.fact(office, f"{ranks}.succession_effect")
         else:
             rules = file.licence if step.verb == "license" else file.transfer
             fact = {one.value: fact for one, fact in rules.effect_by_kind.items()}.get(kind)
-            if self.is_corrected and step.verb == "license" and step.act.exclusive:
+            if step.verb == "license" and step.act.exclusive:
                 fact = self.fact(office, f"{ranks}.exclusive_licence_effect") or fact
             is_general = kind == file.kinds[0].value or rules.effect.confidence.value == "unverified"
-            fact = fact or (rules.effect if is_general or not self.is_corrected else None)
+            fact = fact or (rules.effect if is_general else None)
         return fact.value.value if fact and fact.value.value != "national" else None
 
     def _is_exempt(self, step, office):
@@ -416,16 +410,16 @@ class Model:
         registers = {self.entries[step.id].register}
         if step.verb == "assign":
             registers |= {one.act.at_office for one in self.taken("record", step.right, step.id)}
-        is_designation = self.is_madrid(step.right, office) or (self.is_corrected and self.is_hague(step.right, office))
+        is_designation = self.is_madrid(step.right, office) or self.is_hague(step.right, office)
         if "IB" in registers and step.verb == "assign" and is_designation:
             registers.add(office)
-        if office not in registers and "IB" in registers and (is_designation or not self.is_corrected):
+        if office not in registers and "IB" in registers and is_designation:
             counts = file.madrid.ib_licence_effect if step.verb == "license" else None
             if counts is None and (step.verb != "license" or rule not in {"declaratory", "none"}):
                 return {"unknown"}
             if counts is not None and counts.value:
                 registers.add(office)
-        is_heir = self.is_corrected and step.verb == "assign" and step.act.inherited
+        is_heir = step.verb == "assign" and step.act.inherited
         return {
             "declaratory": {"yes"},
             "none": {"no"},
@@ -442,7 +436,7 @@ class Model:
     def _is_designated(self, right, office, treaty, kind):
         asked = [one for one in self.taken("extend", right) if office in one.act.to][-1:]
         member = self.fact(office, f"{treaty}.member")
-        is_member = self.files[office].since_2027 and (member is None or member.value)
+        is_member = member is None or member.value
         # The route begins at an office of origin that is known to be a member.
         asked = [one for one in asked if self.files[one.act.at_office].is_known]
         return is_member and any(self.entries[one.id].kind == kind and one.act.route != "direct" for one in asked)
@@ -695,7 +689,7 @@ def binds_assignee(claim):
         fact = model.fact(office, f"registers.{model.entries[step.id].kind}.rank.knowledge_counts")
         notice_counts = rule == "race_notice" or (fact and fact.value)
         notice_may_count = rule in {"third_party", "race_notice"} and notice_counts is not False
-        is_heir = model.is_corrected and sale.act.inherited
+        is_heir = sale.act.inherited
         is_resale = sale.act.assignor != parties(step)[0]
         had_notice = sale.act.notice_of == step.id
         entry_is_notice = getattr(model.fact(office, "ledger.counts_as_notice"), "value", False)

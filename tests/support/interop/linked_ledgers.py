@@ -3,6 +3,7 @@
 from datetime import date
 from itertools import count
 
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.analysis.checkers.ledger.signatures import EntrySignatureGuarantee
 from ipchain.analysis.checkers.second_reading.lifecycle import LifeCycleGuarantee
 from ipchain.analysis.checkers.second_reading.title import OneOwner
@@ -37,7 +38,7 @@ E1, E2, E3, E4 = EAST
 DAY = date(2026, 1, 5)
 EXPIRES_US = 60 * SECOND
 PROFILES = {
-    office.code: office.legal
+    office.code: office.legal.under(NEWEST_EDITION)
     for office in generate_scenario(RaftSettings(), CODES, build_uniform_network(0), seed=1, duration_us=1).offices
 }
 

@@ -45,7 +45,7 @@ HAPPENINGS = {
 }
 
 FIRST_VERBS = tuple(verb for verb, action in VERBS.items() if action.__struct_config__.tag < 100)
-"""The acts of the editions before 2027-01."""
+"""The acts that `drawn_act` can make."""
 
 
 def mixed_desk():

@@ -10,11 +10,11 @@ ROYALTY = "royalty: {amount: 1000 USD, every: 1 year}"
 ONE_LEDGER = "consensus: hub"
 
 
-def holds(steps, *expect, offices="EM, CH", law="2027-05", ledgers=ONE_LEDGER):
+def holds(steps, *expect, offices="EM, CH", ledgers=ONE_LEDGER):
     """Run a story in which only the steps that end in `=> reason` are refused, and every expectation holds."""
     invariant = "register-rules" if ledgers.startswith(ONE_LEDGER) else "one-title"
     lines = [
-        f"ipchain: 1\ntitle: A story\nlaw: '{law}'\ncalendar: 2026-01-13\noffices: [{offices}]\nparties: [a, b, c, d]",
+        f"ipchain: 1\ntitle: A story\ncalendar: 2026-01-13\noffices: [{offices}]\nparties: [a, b, c, d]",
         ledgers,
         "steps:",
         *(f"  - {{{step.partition(' => ')[0]}}}" for step in steps),

@@ -1,4 +1,4 @@
-"""Offices under the edition 2027-01 with made-up laws, and drawn stories on their boundary days."""
+"""Offices with made-up laws, and drawn stories on their boundary days."""
 
 from datetime import date, timedelta
 
@@ -27,7 +27,6 @@ def office(code, mode=NONE, *, closed=(), dated_by=None, refuses_in=12, facts=No
         marks,
         protection=protection,
         madrid=MadridRules(refusal_months=fact(refuses_in)),
-        since_2027=True,
         facts={path: fact(value) for path, value in stated.items()},
         closed=frozenset(closed),
         dated_by=dated_by or DatedBy(),

@@ -1,9 +1,10 @@
-"""Short scenarios under the edition 2027-01, with the facts that each needs stated by the test itself."""
+"""Short scenarios, with the facts that each needs stated by the test itself."""
 
 import json
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.trace import ItemsShown, StepDecided
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.scenario.data.office_law import FACT_PATHS
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
@@ -13,7 +14,10 @@ _OURS = [path for path in FACT_PATHS if path.split(".")[2:3] in (["challenges"],
 
 
 def text_of(steps, expect=(), facts=None, offices=OFFICES, law=None):
-    """`facts` are by office and path below `registers.trade-mark`, or by whole path. All others of ours are unknown."""
+    """`facts` are by office and path below `registers.trade-mark`, or by whole path. All others of ours are unknown.
+
+    With `law=NEWEST_EDITION`, the offices have their shipped facts instead.
+    """
     corrections = {office: {path: [] for path in _OURS if "trade-mark" in path} for office in ("DE", "EM", "US")}
     for office, stated in (facts or {}).items():
         for path, value in stated.items():
@@ -22,7 +26,7 @@ def text_of(steps, expect=(), facts=None, offices=OFFICES, law=None):
     lines = [
         "ipchain: 1",
         "title: A story",
-        f"law: '{law or '2027-01 ' + json.dumps(corrections)}'",
+        f"law: '{law or NEWEST_EDITION + ' ' + json.dumps(corrections)}'",
         "calendar: 2026-01-13",
         "duration: 100 s",
         f"offices: {offices}",
