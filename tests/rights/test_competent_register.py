@@ -33,7 +33,7 @@ def test_a_designated_office_records_no_new_holder_and_wipo_does(kind):
 
 def test_wipo_records_designations_that_were_sold_with_the_basic_mark():
     steps = [*international("IB, US, JP"), sale("DE", "territory: [DE, US]"), act("record", office="IB", right="m/2")]
-    holds("IB, DE, US, JP", steps, at_end("owner: a"))
+    holds("IB, DE, US, JP", steps, at_end("owner: a, at_offices: [JP]"), at_end("owner: b", "m/2"))
 
 
 def test_wipo_records_a_sale_that_preceded_its_own_designation():

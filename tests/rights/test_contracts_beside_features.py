@@ -80,7 +80,7 @@ def test_a_forwarded_recordal_is_repeated_where_the_sale_is_recorded():
         step("assign", "EM", QUARTER, "contract: x"),
         settings=[
             "recordal: forwarded",
-            STORM.replace("37 s", "20001 ms"),
+            STORM.replace("27 s", "20001 ms"),
         ],
         expect=["outcome: {step: s1-at-NO, is: repeated}"],
     )

@@ -13,7 +13,7 @@ steps:
   - {at: 2 s, register: {right: mark, kind: trade-mark, at_office: EM, owner: ann, nice_classes: [9, 25]}}
   - extend: {right: mark, at_office: EM, to: [JP]}
   - {id: licence, license: {right: mark, at_office: JP, from: ann, to: ben, territory: [JP]}}
-  - {at: 10 s, surrender: {right: mark, at_office: JP}}
+  - {at: 10 s, surrender: {right: mark, at_office: JP, consent: [ben]}}
   - {at: 14 s, assign: {right: mark, at_office: EM, from: ann, to: ben, part_of: [25]}}
 """
 

@@ -85,11 +85,12 @@ GRANTS = {
 
 @pytest.mark.parametrize("grant", GRANTS.values(), ids=GRANTS)
 def test_a_buyer_grants_nothing_until_its_title_passes(grant):
-    result = run(["US", "JP"], *SOLD_ABROAD, grant)
+    steps = (*SOLD_ABROAD, step("grant", at="JP"), grant)  # in Japan, an application cannot be pledged
+    result = run(["US", "JP"], *steps)
     assert judge(result, "grant", "JP") == ("no", "grantor-without-title")
     assert find_owner(result, "JP") == "a"
 
-    cured = run(["US", "JP"], *SOLD_ABROAD, grant, {"jump": "2026-06-02"}, step("record", at="JP"))
+    cured = run(["US", "JP"], *steps, {"jump": "2026-06-02"}, step("record", at="JP"))
     assert find_effect(cured, "grant", "JP").since == "2026-06-02"
 
 
@@ -396,7 +397,8 @@ def test_a_sublicence_that_outlasts_its_head_licence_has_no_known_effect():
 
 def test_a_licence_that_outlasts_the_right_is_unknown_only_where_its_recordal_would_count():
     licence = license_("long", "RU", "a", "b", ["RU", "GB"], term="40 years")
-    result = run(["RU", "GB"], file_right("RU"), step("extend", at="RU", to=["GB"]), {"jump": "2029-06-05"}, licence)
+    steps = (file_right("RU"), step("extend", at="RU", to=["GB"]), {"jump": "2029-06-05"}, step("grant", at="RU"))
+    result = run(["RU", "GB"], *steps, licence)
     assert dict(find_effect(result, "long", "RU").facts) == {"refusal": "term-beyond-right"}
     assert judge(result, "long", "RU") == ("unknown", "refused-yet-by-contract")
     assert judge(result, "long", "GB") == ("no", "not-against-others-without-entry")

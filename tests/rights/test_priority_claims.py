@@ -111,7 +111,9 @@ def test_a_restoration_does_not_cure_the_claim_of_one_co_owner():
 def test_without_the_rule_on_co_owners_the_rank_is_not_known():
     law = law_with("GB", "registers.patent.priority.co_owners")
     (question,) = answer_of("US, GB", [*CO_OWNED, claim("GB")], "priority_date: n", law=law).questions
-    text = text_of("US, GB", [*CO_OWNED, claim("GB")], ["id: rank, priority_date: {right: n, day: 2026-01-13}"], law=law)
+    text = text_of(
+        "US, GB", [*CO_OWNED, claim("GB")], ["id: rank, priority_date: {right: n, day: 2026-01-13}"], law=law
+    )
     (verdict,) = (verdict for verdict in run(parse(text, "story")[0], measured=False).verdicts if verdict.id == "rank")
 
     assert question.value == "unknown"

@@ -140,7 +140,7 @@ def test_a_licence_for_a_state_keeps_its_limit_on_a_linked_ledger():
         "recognise: {entry_of: french, at_office: EM}",
         "id: italian, " + licence("IT", parties="from: b, to: k"),
     ]
-    expect = ["outcome: {step: french, is: final}", "outcome: {step: italian, is: refused}"]
+    expect = ["outcome: {step: french, is: committed}", "outcome: {step: italian, is: refused}"]
     text = text_of("CH, EM", steps, expect, more=ledgers)
 
     assert ipchain.run(ipchain.load_text(text), keep_messages=False).verdict == "holds"

@@ -78,7 +78,10 @@ def test_without_facts_the_challenge_is_taken_and_its_day_is_unknown():
     assert [path.rpartition(".")[2] for *_, path in holds(story).missing_facts] == ["after", "counts_from"]
 
 
-def test_the_mark_is_registered_when_the_last_of_two_oppositions_fails_after_the_window():
+@pytest.mark.parametrize("is_grant_stated", [False, True])
+def test_the_mark_is_registered_when_the_last_of_two_oppositions_fails_after_the_window(is_grant_stated):
+    early_grant = [act("grant", office="EM") + " => challenge-pending"] if is_grant_stated else []
+    grant = [act("grant", office="EM")] if is_grant_stated else []
     holds(
         [
             filed("EM"),
@@ -90,9 +93,10 @@ def test_the_mark_is_registered_when_the_last_of_two_oppositions_fails_after_the
             "jump: 1 year",
             act("oppose", "by: e", "EM") + " => window-closed",
             decided("two", office="EM"),
-            act("grant", office="EM") + " => challenge-pending",
+            *early_grant,
             decided("two", office="EM") + " => challenge-unknown",
             decided("three", "no", "EM"),
+            *grant,
         ],
         ["at_end: {right: m, status: registered, classes: [25], lost_from: 2026-01-13}"],
     )

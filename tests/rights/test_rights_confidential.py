@@ -46,6 +46,7 @@ def test_nothing_can_be_enclosed_twice():
 
 def test_the_register_takes_it_like_any_other_and_knows_where_it_stands():
     harness, plain = RightsHarness(), RightsHarness()
+    harness.reference = "step"
     entry = harness.raw("EM", *encode_request(enclosing(reference="step")))
     (receipt,) = harness.submit(entry)
     (other,) = plain.submit(plain.raw("EM", *encode_action(FILING)))

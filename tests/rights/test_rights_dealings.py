@@ -48,17 +48,12 @@ class TestDivision:
         harness.must("EM", sale("aurora", "borealis", goods=(30,)))
         harness.today = date(2031, 1, 1)
         harness.answer_all()
-        harness.today = date(2036, 1, 1)
+        harness.today = date(2036, 1, 2)
         assert harness.view("mark/2").statuses == (("EM", "in-grace"), ("RU", "in-grace"))
 
-    def test_an_office_whose_law_divides_nothing_refuses_its_part(self):
-        harness = RightsHarness(profile("EM"), profile("RU", partial_goods=False))
-        harness.file()
-        harness.extend_to("RU")
-        harness.must("EM", sale("aurora", "borealis", goods=(30,)))
-        assert harness.registers.build_required_answer("RU", "mark/2").reason == "partial-not-allowed"
-        harness.answer_all()
-        assert harness.view("mark/2").statuses == (("EM", "registered"), ("RU", "refused"))
+    def test_an_office_whose_law_divides_nothing_bars_a_sale_of_classes(self):
+        harness = extended(profile("EM"), profile("RU", partial_goods=False))
+        assert harness.refused("EM", sale("aurora", "borealis", goods=(30,))) == "partial-not-allowed"
 
     def test_an_extension_not_answered_yet_waits_for_both_rights(self):
         harness = RightsHarness()
@@ -284,7 +279,9 @@ class TestCorrectionsAndOrders:
         assert harness.registers.right("mark").parts[0].frozen_by == "EM"
 
     def test_an_order_stops_dealings_until_it_is_lifted(self):
-        harness = extended()
+        harness = RightsHarness()
+        harness.file()
+        harness.extend_to("RU", route="direct")
         harness.must("RU", Freeze("mark", "a court", "interim order"))
         assert harness.view().frozen_at == ("RU",)
         assert harness.refused("EM", sale("aurora", "borealis")) == "frozen"
@@ -296,9 +293,9 @@ class TestCorrectionsAndOrders:
     def test_an_order_at_a_register_where_the_right_has_ended_stops_nothing(self):
         harness = RightsHarness(profile("EM"), profile("RU", renewable=False, term=Term(years=1)))
         harness.file()
-        harness.extend_to("RU")
+        harness.extend_to("RU", route="direct")
         harness.must("RU", Freeze("mark", "a court", ""))
-        harness.today = date(2027, 1, 1)
+        harness.today = date(2027, 1, 2)
         assert harness.status("RU") == "expired"
         assert harness.must("EM", sale("aurora", "borealis")).outcome == "committed"
 

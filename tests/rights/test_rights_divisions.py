@@ -44,10 +44,16 @@ def test_classes_are_sold_on_through_divisions_of_divisions():
             named("rival", sell("c", "e", "part_of: [25]")) + " => not-owner",
             named("stale", sell("a", "e", "part_of: [30]")) + " => goods-outside-right",
             sell("b", "d", right="m/2"),
-            sell("d", "e", "part_of: [25, 30]") + " => several-divisions",
+            act("challenge", "by: e, ground: invalidity, part_of: [25, 30]") + " => several-divisions",
             sell("d", "e", "part_of: [9, 25]") + " => not-owner",
+            sell("d", "e", "part_of: [25, 30]"),
         ],
-        ["at_end: {right: m/2/2, owner: d}", "at_end: {right: m, owner: a}", "legal_effect: {of: third, in: [DE]}"],
+        [
+            "at_end: {right: m/2, owner: e}",
+            "at_end: {right: m/2/2, owner: e}",
+            "at_end: {right: m, classes: [9], owner: a}",
+            "legal_effect: {of: third, in: [DE]}",
+        ],
     )
     assert list_rights(run, "resale third rival stale") == ["m/2", "m/2/2", "m/2/2", "m"]
     assert run.steps["third"].right == "m/2/2"
@@ -158,6 +164,7 @@ def test_an_inherited_order_is_lifted_in_the_division_but_its_own_order_stays():
 
 @pytest.mark.slow
 def test_the_oracle_finds_an_act_that_misses_its_division(monkeypatch):
+    monkeypatch.setattr(judging, "judge_if_resolved", lambda *_: None)
     monkeypatch.setattr(judging, "find_concerned_right", lambda action, *_: action.right)
     run_story([*CLASS_SOLD, sell("b", "c", "part_of: [25]") + " => not-owner"], broken=["register-rules"])
 

@@ -123,7 +123,7 @@ def test_the_register_itself_refuses_a_payment_that_does_not_fit(reason, payment
     harness.file("DE", "drill", kind="patent", classes=())
     harness.today += timedelta(days=700)
     terms = RoyaltyTerms(900, "EUR", (1, 0, 0))
-    harness.must("DE", replace(licence("aurora", "umbra", ("DE",), right="drill"), royalty=terms))
+    harness.must("DE", replace(licence("aurora", "umbra", ("DE",), exclusive=True, right="drill"), royalty=terms))
     assert harness.do("DE", payment).reason == reason
 
 

@@ -41,7 +41,7 @@ def test_every_state_stays_as_it_was_imported_and_only_live_rights_can_be_sold(k
 
 
 @pytest.mark.parametrize(
-    ("expires", "state"), [("2026-01-02", "registered"), ("2025-08-01", "in-grace"), ("2025-07-01", "expired")]
+    ("expires", "state"), [("2026-01-01", "registered"), ("2025-07-01", "in-grace"), ("2025-06-30", "expired")]
 )
 def test_the_expiry_date_says_more_than_the_status(expires, state):
     assert holding(RightsHarness(profile("EM")), expires_on=day(expires)).status() == state
@@ -51,7 +51,8 @@ def test_the_expiry_date_says_more_than_the_status(expires, state):
 def test_a_renewal_counts_from_the_end_of_the_paid_term(expires_on):
     harness = holding(RightsHarness(profile("EM")), expires_on=expires_on)
     harness.must("EM", Renew("mark"))
-    assert harness.registers.right("mark").find_part("EM", DAY).expires_on == date(2039, 5, 4)
+    part = harness.registers.right("mark").find_part("EM", DAY)
+    assert part.to_stated_expiry(part.expires_on) == date(2039, 5, 4)
 
 
 def test_an_old_registration_cannot_be_opposed():
@@ -105,13 +106,13 @@ def test_only_an_office_of_the_territory_adds_its_part():
         ({"expires_on": 10**9}, "date-impossible"),
         ({"filed_on": -1}, "date-impossible"),
         ({"territory": ("ZZ",)}, "unknown-office"),
-        ({"territory": ("EM",)}, "already-extended"),
+        ({"territory": ("DE",)}, "already-extended"),
         ({"licences": (HeldLicence("b", exclusive=False, begins_on=0, until=0, territory=("JP",)),)},
          "territory-outside-right"),
     ],
 )  # fmt: skip
 def test_one_invalid_right_refuses_the_whole_entry(changes, reason):
-    harness = RightsHarness(profile("EM"))
+    harness = RightsHarness(profile("DE"))
     second = replace(MARK, **{"right": "second", "number": "101", **changes})
-    assert harness.refused("EM", Import((MARK, second))) == reason
+    assert harness.refused("DE", Import((MARK, second))) == reason
     assert harness.registers.list_right_ids() == ()

@@ -39,6 +39,9 @@ from tests.support.rights.rights_harness import RightsHarness, filing, licence, 
 
 CASES = tuple(product((Kind.TRADE_MARK, Kind.PATENT, Kind.DESIGN), OppositionMode))
 OPENING = {Event.FILE, Event.PUBLISH, Event.GRANT, Event.EXAMINE}
+REASONS_WITHOUT_A_ROW = {
+    "life-cycle", "window-closed", "opposition-not-offered", "nothing-to-decide", "already-challenged",
+}  # fmt: skip
 MONTHLY = {"due": (Term(months=1),), "every": Term(months=1), "runs_from": "filing", "grace": Term()}
 ROWS = [
     pytest.param(kind, mode, row, id=f"{kind.value}-{mode.value}-{row.state.value or 'none'}-{row.event.value}")
@@ -57,7 +60,7 @@ def harness_for(kind, mode, *, window, grace):
         )
         for key, value in MONTHLY.items()
     }
-    return RightsHarness(*(replace(one, facts=fee) for one in profiles))
+    return RightsHarness(*(replace(one, facts=one.facts | fee) for one in profiles))
 
 
 def can_happen(row, *, window, grace):
@@ -100,7 +103,7 @@ def act_for(harness, event):
         Event.RENEW: lambda: Renew("mark"),
         Event.RESTORE: lambda: Restore("mark"),
         Event.SURRENDER: lambda: Surrender("mark", "aurora"),
-        Event.EXTEND: lambda: Extend("mark", ("RU",)),
+        Event.EXTEND: lambda: Extend("mark", ("RU",), "direct"),
         Event.ASSIGN: lambda: sale("aurora", "borealis"),
         Event.LICENSE: lambda: licence("aurora", "daintree", ("EM",)),
         Event.CORRECT: lambda: Correct("mark", newest_of_em(harness), "", "", "a remark"),
@@ -135,6 +138,8 @@ def bring_about(harness, row):
             Event.GRACE_PASSED: part.grace_until,
         }[row.event]
         return
+    if row.state is State.OPPOSED and row.event is Event.DECIDE_FOR and part.opposable_until:
+        harness.today = part.opposable_until  # an earlier decision only dismisses this opposition
     if row.event is Event.UNFREEZE:
         harness.must("EM", Freeze("mark", "a court", "an order"))
     if row.event in {Event.CANCEL, Event.LIMIT}:
@@ -210,11 +215,10 @@ def test_a_row_of_a_table_is_what_the_register_does(kind, mode, row):
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
 def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
     cycle = LIFE_CYCLE_TABLES[kind][mode]
-    entered = [
-        event
-        for event in Event
-        if event not in {*DATE_DRIVEN_EVENTS, *OPENING, Event.DECLINE, Event.UNFREEZE, Event.RESTORE}
-    ]
+    # The same `Decide` brings about all of these, so it can have a row although one of them has none.
+    decisions = {Event.DISMISS, Event.CANCEL, Event.LIMIT}
+    left_out = {*DATE_DRIVEN_EVENTS, *OPENING, *decisions, Event.DECLINE, Event.UNFREEZE, Event.RESTORE}
+    entered = [event for event in Event if event not in left_out]
     refused = 0
     for state in cycle.list_states():
         if state in {State.NONE, State.FILED}:
@@ -222,8 +226,7 @@ def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
         harness = brought_to(kind, mode, state)
         for event in entered:
             if cycle.find_row(state, event) is None:
-                reason = harness.refused("EM", act_for(harness, event))
-                assert reason in {"life-cycle", "window-closed", "opposition-not-offered", "nothing-to-decide"}
+                assert harness.refused("EM", act_for(harness, event)) in REASONS_WITHOUT_A_ROW, (state, event)
                 refused += 1
     assert refused > 20
 

@@ -115,7 +115,9 @@ def test_requests_at_wipo_find_the_division_that_has_all_designations():
         "jump: 2 years",
         named("resale", act("assign", "from: b, to: c", "IB")),
     ]
-    result = holds(steps, "legal_effect: {of: resale, in: [CH, GB, JP]}", at_end("owner: a"), offices=WITH_WIPO)
+    result = holds(
+        steps, "legal_effect: {of: resale, in: [CH, GB, JP]}", at_end("owner: a, at_offices: [EM]"), offices=WITH_WIPO
+    )
     assert list(describe_contract_reach(RunFacts(result))) == []
 
 

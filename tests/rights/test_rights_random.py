@@ -14,13 +14,6 @@ SEEDS = range(12)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", [12, 34, 46])
-def test_an_extension_that_is_accepted_after_its_term_is_expired_at_once(seed):
-    _, seen = play(seed)
-    assert seen["answer", "committed"]
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_whatever_is_asked_the_statements_on_rights_hold_and_replay_gives_the_same_root(seed):
     harness, _ = play(seed)

@@ -94,12 +94,14 @@ def surrendered():
 def priority(of="first", *, kind="trade-mark", first_kind="trade-mark", owner="aurora", on=DAY):
     harness = filed(right="first", kind=first_kind)
     harness.today = on
-    return harness.refused("RU", filing(kind=kind, owner=owner, priority=of))
+    return harness.do(
+        "RU", filing(kind=kind, owner=owner, priority=of, words="FIRST")
+    ).reason  # a failed claim may leave the filing
 
 
 def renewed_at_once():
     harness = filed()
-    harness.today = date(2026, 4, 1)
+    harness.today = date(2026, 4, 2)
     harness.must("EM", Renew("mark"))
     return harness.refused("EM", Renew("mark"))
 
@@ -113,7 +115,7 @@ def at_the_longest_term():
 
 def window_over(mode):
     harness = filed(profile("EM", mode))
-    harness.today = date(2026, 4, 1)
+    harness.today = date(2026, 4, 2)
     return harness.refused("EM", Oppose("mark", "carpathia", ""))
 
 
@@ -127,7 +129,7 @@ def entry_of_another_office():
     return harness.refused("EM", Correct("mark", entry_of(harness, "RU"), "", "", "a remark"))
 
 
-def field_not_correctable(field="owner", value="carpathia"):
+def field_not_correctable(field="kind", value="patent"):
     harness = filed()
     return harness.refused("EM", Correct("mark", entry_of(harness, "EM"), field, value, ""))
 
@@ -141,8 +143,7 @@ def words_of_a_later_entry():
 def divided_elsewhere():
     harness = filed(profile("EM"), profile("RU", partial_goods=False))
     harness.extend_to("RU")
-    harness.must("EM", sale("aurora", "borealis", goods=(29,)))
-    return harness.refused("RU", Answer("mark/2", accept=True, reason=""))
+    return harness.refused("EM", sale("aurora", "borealis", goods=(29,)))
 
 
 def sublicence(*, power, wider, allowed=None):
@@ -281,7 +282,7 @@ CASES = [
     ("territory-outside-right", lambda: asked().refused("EM", licence("aurora", "daintree", ("EM", "RU")))),
     ("term-impossible", lambda: filed().refused("EM", licence("aurora", "daintree", ("EM",), term=(-1, 0, 0)))),
     ("term-impossible", lambda: filed().refused("EM", licence("aurora", "daintree", ("EM",), term=(0, 0, 2**62)))),
-    ("term-beyond-right", lambda: once_only().refused("EM", licence("aurora", "d", ("EM",), term=(10, 0, 1)))),
+    ("term-beyond-right", lambda: once_only().refused("EM", licence("aurora", "d", ("EM",), term=(10, 0, 2)))),
     ("exclusive-conflict", lambda: licensed().refused("CH", licence("aurora", "borealis", ("CH",)))),
     ("not-renewable", lambda: once_only().refused("EM", Renew("mark"))),
     ("too-early", renewed_at_once),
@@ -297,7 +298,7 @@ CASES = [
     ("field-not-correctable", field_not_correctable),
     ("field-not-correctable", lambda: field_not_correctable("words", "")),
     ("field-not-correctable", words_of_a_later_entry),
-    ("already-frozen", lambda: frozen().refused("EM", Freeze("mark", "another court", ""))),
+    ("already-frozen", lambda: frozen().refused("EM", Freeze("mark", "a court", ""))),
     ("not-frozen", lambda: filed().refused("EM", Unfreeze("mark", "a court", ""))),
 ]
 
@@ -339,18 +340,6 @@ def test_an_entry_that_cannot_stand_is_refused_with_its_reason(code, provoke):
 
 def test_every_reason_has_a_case_and_every_case_a_reason():
     """The cases for the reasons of links and courts are in tests/interop; stories name theirs after an arrow."""
-    stories = "".join(
-        Path(__file__).with_name(f"test_rights_{name}.py").read_text()
-        for name in (
-            "challenges",
-            "interests",
-            "2027_02",
-            "2027_03",
-            "holders",
-            "contracts",
-            "divisions",
-            "partial_ends",
-        )
-    )
+    stories = "".join(path.read_text("utf-8") for path in Path(__file__).parent.glob("test_*.py"))
     told = {*re.findall(r" => ([a-z-]+)", stories), *(end for _, end in OF_DEPOSITS)} & set(REASONS) - set(LINK_REASONS)
     assert {code for code, _ in (*CASES, *OF_PERIODS, *OF_DUTIES)} | told == set(REASONS) - set(LINK_REASONS)

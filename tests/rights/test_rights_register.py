@@ -102,7 +102,9 @@ class TestEachOfficeWritesOnlyItsOwnRegister:
         ids=lambda act: type(act).__name__.lower(),
     )
     def test_an_act_at_one_office_changes_no_other_part(self, act):
-        harness = extended()
+        harness = RightsHarness()
+        harness.file()
+        harness.extend_to("RU", "AU", route="direct")
         before = {part.office: part for part in harness.registers.right("mark").parts}
         receipt = harness.must("AU", act)
         assert receipt.changed_registers == ("AU",)
@@ -222,9 +224,9 @@ class TestTheCalendar:
     def test_an_unopposed_mark_is_registered_when_its_window_is_over(self):
         harness = RightsHarness()
         harness.file()
-        harness.today = date(2026, 3, 31)
-        assert harness.status() == "published"
         harness.today = date(2026, 4, 1)
+        assert harness.status() == "published"
+        harness.today = date(2026, 4, 2)
         assert harness.status() == "registered"
         assert harness.must("EM", sale("aurora", "borealis")).status_before == "registered"
 
@@ -270,10 +272,10 @@ class TestTheCalendar:
         harness = RightsHarness(profile("EM"))
         harness.file()
         for day, status in (
-            (date(2035, 12, 31), "registered"),
-            (date(2036, 1, 1), "in-grace"),
-            (date(2036, 6, 30), "in-grace"),
-            (date(2036, 7, 1), "expired"),
+            (date(2036, 1, 1), "registered"),
+            (date(2036, 1, 2), "in-grace"),
+            (date(2036, 7, 1), "in-grace"),
+            (date(2036, 7, 2), "expired"),
         ):
             harness.today = day
             assert harness.status() == status
@@ -285,28 +287,28 @@ class TestTheCalendar:
         harness.today = date(2036, 5, 1)
         receipt = harness.must("EM", Renew("mark"))
         assert (receipt.status_before, receipt.status_after) == ("in-grace", "registered")
-        harness.today = date(2045, 12, 31)
-        assert harness.status() == "registered"
         harness.today = date(2046, 1, 1)
+        assert harness.status() == "registered"
+        harness.today = date(2046, 1, 2)
         assert harness.status() == "in-grace"
 
     def test_a_design_of_five_terms_ends_without_grace(self):
         harness = RightsHarness(profile("EM", term=Term(years=5), most=Term(years=25)))
         harness.file(kind="design")
         for year in (2031, 2036, 2041, 2046):
-            harness.today = date(year, 1, 1)
+            harness.today = date(year, 1, 2)
             assert harness.status() == "in-grace"
             harness.must("EM", Renew("mark"))
-        harness.today = date(2051, 1, 1)
+        harness.today = date(2051, 1, 2)
         assert harness.status() == "expired"
 
     def test_a_patent_that_cannot_be_renewed_ends_with_its_term(self):
         harness = RightsHarness(profile("EM", term=Term(years=20), renewable=False))
         harness.file(kind="patent")
         harness.must("EM", Decide("mark", upheld=False, grounds=""))
-        harness.today = date(2045, 12, 31)
-        assert harness.status() == "in-force"
         harness.today = date(2046, 1, 1)
+        assert harness.status() == "in-force"
+        harness.today = date(2046, 1, 2)
         assert harness.status() == "ceased"
 
     def test_two_dates_pass_in_one_jump(self):
@@ -329,10 +331,18 @@ class TestTheCalendar:
         harness.must("EM", Extend("mark", ("RU",)))
         harness.today = date(2026, 9, 1)
         harness.answer_all()
-        harness.today = date(2035, 12, 31)
-        assert harness.status("RU") == "registered"
         harness.today = date(2036, 1, 1)
+        assert harness.status("RU") == "registered"
+        harness.today = date(2036, 1, 2)
         assert harness.status("RU") == "in-grace"
+
+    def test_an_extension_that_is_accepted_after_its_term_is_expired_at_once(self):
+        harness = RightsHarness(profile("EM"), profile("RU", term=Term(years=1)))
+        harness.file()
+        harness.must("EM", Extend("mark", ("RU",), "direct"))
+        harness.today = date(2028, 1, 1)
+        harness.answer_all()
+        assert harness.status("RU") == "expired"
 
 
 def test_a_view_of_a_right_that_nobody_filed_is_nothing():
@@ -362,7 +372,7 @@ def test_use_case_7_one_mark_has_each_office_its_own_status():
     assert harness.do("RU", Oppose("mark", "carpathia", "")).reason == "opposition-not-offered"
     assert harness.do("DE", Oppose("mark", "carpathia", "")).status_after == "challenged"
     assert harness.do("EM", Oppose("mark", "carpathia", "")).status_after == "opposed"
-    harness.today = date(2026, 3, 1)
+    harness.today = date(2026, 3, 2)
     assert harness.status("US") == "registered"
     assert harness.do("JP", Oppose("mark", "carpathia", "")).reason == "window-closed"
 
@@ -395,6 +405,6 @@ def test_a_filing_shares_its_part_only_with_those_of_the_same_office_kind_number
     assert parts("numbered", number="7")[0].number == "7"
     assert parts("third") == first
     harness.registers.change_law({"EM": profile("EM", term=Term(years=1)), "AU": profile("AU")})
-    assert parts("shorter")[0].expires_on == date(2027, 1, 1)
+    assert parts("shorter")[0].expires_on == date(2027, 1, 2)
     harness.submit(harness.entry("EM", filing("later"), on=date(2026, 1, 2)))
     assert harness.registers.right("later").parts[0].filed_on == date(2026, 1, 2)

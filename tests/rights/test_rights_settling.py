@@ -11,8 +11,8 @@ from ipchain.rights.settling import find_first_protected_day, find_opposition_ph
 from tests.support.rights.rights_harness import DAY, RightsHarness, profile
 
 PRE, POST, NONE = OppositionMode.PRE, OppositionMode.POST, OppositionMode.NONE
-CLOSES = date(2026, 4, 1)
-"""Three months after the first day."""
+CLOSES = date(2026, 4, 2)
+"""The day after the three months for an opposition."""
 
 
 def filed(mode, window=...):
@@ -59,11 +59,17 @@ def test_after_registration_the_right_is_protected_at_once_and_settled_when_the_
 
 
 def test_an_opposition_before_registration_is_settled_by_the_decision_for_or_against():
-    day = date(2026, 2, 15)
+    day = date(2026, 6, 1)
     assert told(opposed(PRE)) == (None, None)
     assert told(on(opposed(PRE), date(2027, 1, 1))) == (None, None)
-    assert told(opposed(PRE, upheld=False)) == (day, day)
-    assert told(opposed(PRE, upheld=True)) == (None, day)
+    assert told(opposed(PRE, upheld=False, decided=day)) == (day, day)
+    assert told(opposed(PRE, upheld=True, decided=day)) == (None, day)
+
+
+def test_an_opposition_before_registration_that_fails_early_leaves_the_window_open_for_others():
+    rejected = opposed(PRE, upheld=False)
+    assert told(rejected) == (None, None)
+    assert told(on(rejected, CLOSES)) == (CLOSES, CLOSES)
 
 
 def test_an_opposition_after_registration_that_fails_leaves_the_window_open_for_others():
@@ -114,7 +120,8 @@ def test_the_states_are_told_with_their_days_those_of_the_calendar_too():
     assert [(stay.state, stay.since) for stay in part.status_history] == [
         (State.PUBLISHED, DAY),
         (State.OPPOSED, date(2026, 1, 20)),
-        (State.REGISTERED, date(2026, 2, 15)),
-        (State.IN_GRACE, date(2036, 1, 1)),
-        (State.EXPIRED, date(2036, 7, 1)),
+        (State.PUBLISHED, date(2026, 2, 15)),
+        (State.REGISTERED, CLOSES),
+        (State.IN_GRACE, date(2036, 1, 2)),
+        (State.EXPIRED, date(2036, 7, 2)),
     ]

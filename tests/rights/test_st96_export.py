@@ -110,7 +110,7 @@ def test_a_registered_mark_has_the_status_of_its_challenge_until_that_is_decided
 
 
 def test_an_opposition_under_an_earlier_law_is_still_called_one():
-    harness = RightsHarness(profile("DE", POST))
+    harness = RightsHarness(profile("DE", POST).under("2026-12"))  # as in a stored ledger
     harness.file("DE")
     harness.must("DE", Oppose("mark", "rival", ""))
     assert not harness.registers.right("mark").items.challenges

@@ -1,9 +1,9 @@
 """Linked ledgers of real offices with scripted cores: the test orders the entries, and carries the proofs."""
 
+from collections import defaultdict
 from datetime import date
 from itertools import count
 
-from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.analysis.checkers.ledger.signatures import EntrySignatureGuarantee
 from ipchain.analysis.checkers.second_reading.lifecycle import LifeCycleGuarantee
 from ipchain.analysis.checkers.second_reading.title import OneOwner
@@ -38,7 +38,7 @@ E1, E2, E3, E4 = EAST
 DAY = date(2026, 1, 5)
 EXPIRES_US = 60 * SECOND
 PROFILES = {
-    office.code: office.legal.under(NEWEST_EDITION)
+    office.code: office.legal
     for office in generate_scenario(RaftSettings(), CODES, build_uniform_network(0), seed=1, duration_us=1).offices
 }
 
@@ -81,7 +81,7 @@ class Ledger:
         self.disks = {code: [] for code in self.codes}
         self.events = []
         self.now, self.day = 0, DAY
-        self._numbers = count(1)
+        self._numbers = defaultdict(lambda: count(1))
 
     def start(self):
         """Start every office from its disk."""
@@ -110,7 +110,7 @@ class Ledger:
         return self.offices[self.codes[0]]
 
     def signed(self, office, request):
-        number = next(self._numbers)
+        number = next(self._numbers[office])
         content = Transaction(office, number, self.day.toordinal(), f"entry/{number}", *encode_request(request))
         return sign(content, self.signers[office])
 

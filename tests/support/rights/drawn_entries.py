@@ -38,7 +38,7 @@ HAPPENINGS = {
     "renew": (Event.RENEW,),
     "surrender": (Event.SURRENDER,),
     "oppose": (Event.OPPOSE,),
-    "decide": (Event.DECIDE_FOR, Event.DECIDE_AGAINST),
+    "decide": (Event.DECIDE_FOR, Event.DECIDE_AGAINST, Event.DISMISS),
     "correct": (Event.CORRECT,),
     "freeze": (Event.FREEZE,),
     "unfreeze": (Event.UNFREEZE,),
@@ -72,7 +72,8 @@ def drawn_act(harness, draw):
     party, other = draw.choose((owner, owner, draw.choose(PARTIES))), draw.choose(PARTIES)
     match verb:
         case "extend":
-            return Extend(right, draw.sample(OFFICES, 1 + draw.below(3)))
+            # `Watch` knows only parts that are independent of each other; `periods_harness` draws the treaty routes.
+            return Extend(right, draw.sample(OFFICES, 1 + draw.below(3)), "direct")
         case "answer":
             return Answer(right, draw.happens(4, 5), "kind-not-kept")
         case "assign":
@@ -168,7 +169,7 @@ class Watch:
         before, after = State(receipt.status_before), State(receipt.status_after)
         seen = self.states.get(key, State.NONE)
         cycle = LIFE_CYCLE_TABLES[right.kind][law.opposition_mode]
-        assert before is seen or before in calendar_makes(cycle, seen)
+        assert before is seen or before in calendar_makes(cycle, seen), receipt
         if receipt.verb in {"register", "answer"}:
             assert before is State.NONE
             opened = {cycle.initial_state, cycle.find_row(State.NONE, Event.DECLINE).next_state}
