@@ -1,4 +1,4 @@
-"""Let real offices of an earlier release and of this checkout catch up from each other.
+"""Let real offices of the previous release and of this checkout catch up from each other.
 
     python -m tests.campaigns.mixed_catch_up [--old COMMIT_OR_FOLDER] [--models pbft hub] [--blocks 200]
 
@@ -93,7 +93,7 @@ def find_catch_up_faults(catch_up, block_count):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--old", default=LAST_RELEASE, help="a commit or checkout of 0.4.0 or later")
+    parser.add_argument("--old", default=LAST_RELEASE, help="a commit or checkout of the previous release")
     parser.add_argument("--models", nargs="+", default=list(SETTINGS), choices=list(SETTINGS))
     parser.add_argument("--blocks", type=int, default=200)
     arguments = parser.parse_args()

@@ -1,4 +1,4 @@
-"""Upgrade a running network from an earlier release to this checkout, while clients file through its gateways.
+"""Upgrade a running network from the previous release to this checkout, while clients file through its gateways.
 
     python -m tests.campaigns.rolling_upgrade [--old COMMIT_OR_FOLDER] [--models raft pbft] [--filings 40] [--back]
 
@@ -40,8 +40,7 @@ from tests.support.node.gateway_harness import BEARER, TOKEN, Endpoint, mark_nam
 from tests.support.node.node_network import PATIENCE_S
 from tests.support.paths import ROOT
 
-LAST_RELEASE = "3f454b2e"
-FIRST_REPORTING_VERSION = (0, 5, 0)
+LAST_RELEASE = "733657130"
 
 
 class Outcome(NamedTuple):
@@ -64,10 +63,8 @@ def extract_commit(commit, folder):
     return folder
 
 
-def read_reported_version(checkout):
-    """Return the version that the offices of this checkout report; None if they report none."""
-    version = runpy.run_path(checkout / "ipchain/version.py")["VERSION"]
-    return version if tuple(map(int, version.split("."))) >= FIRST_REPORTING_VERSION else None
+def read_version(checkout):
+    return runpy.run_path(checkout / "ipchain/version.py")["VERSION"]
 
 
 def wait_for(condition, what):
@@ -164,14 +161,14 @@ class MixedNetwork:
         return all(gateway.fetch_status().get("ailment") == "" for gateway in self.gateways.values())
 
     def shows_true_versions(self):
-        """Return whether each new gateway shows the versions that its office can know, and no others."""
-        versions = {office: read_reported_version(self.checkouts[office]) for office in self.gateways}
+        """Return whether each new gateway shows the version of every office."""
+        versions = {office: read_version(self.checkouts[office]) for office in self.gateways}
         for office, gateway in self.gateways.items():
             if self.checkouts[f"gateway-{office}"] != ROOT:
                 continue
             status = gateway.fetch_status()
             member_versions = {member["office"]: member["version"] for member in status.get("members", ())}
-            if member_versions != (versions if versions[office] else dict.fromkeys(versions)):
+            if member_versions != versions:
                 return False
             if (status["version"], status["gateway_version"]) != (versions[office], VERSION):
                 return False
@@ -323,7 +320,7 @@ def find_overtaken(entries, outcome):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--old", default=LAST_RELEASE, help="a commit or checkout of 0.4.0 or later")
+    parser.add_argument("--old", default=LAST_RELEASE, help="a commit or checkout of the previous release")
     parser.add_argument("--models", nargs="+", default=["raft", "pbft"])
     parser.add_argument("--filings", type=int, default=40)
     parser.add_argument("--back", action="store_true")

@@ -17,15 +17,16 @@ from string import Template
 import pytest
 
 from ipchain.node.broker.held_port import ReservedPort
-from ipchain.version import VERSION
+from ipchain.version import OLDEST_PEER_VERSION, VERSION
 from tests.campaigns.mixed_catch_up import find_catch_up_faults, run_catch_ups
 from tests.campaigns.rolling_upgrade import (
     LAST_RELEASE,
     Gateway,
     extract_commit,
     find_faults,
-    read_reported_version,
+    read_version,
     run_upgrade,
+    start_old_network,
     wait_for,
 )
 from tests.support.node.gateway_harness import TOKEN, mark_named
@@ -36,19 +37,22 @@ from tests.support.requirements import default_environment, require
 pytestmark = pytest.mark.slow
 
 GUIDE = (ROOT / "docs" / "operate" / "upgrade.md").read_text(encoding="utf-8")
-RELEASE_0_4_0 = "48a63052"
-"""The last one whose offices report no version."""
+RELEASE_0_7_0 = "3f454b2e"
 OFFICES = ("AU", "EM", "RU")
 OFFLINE_PIP = {"PIP_NO_INDEX": "1", "PIP_NO_DEPS": "1", "PIP_NO_BUILD_ISOLATION": "0", "PIP_NO_COMPILE": "0"}
 """pip reads 0 as "switch it off" for the last two."""
 
 
-@pytest.fixture(scope="module", params=[LAST_RELEASE, pytest.param(RELEASE_0_4_0, marks=pytest.mark.broad)])
-def old_release(request, tmp_path_factory):
-    lookup = subprocess.run((require("git"), "cat-file", "-e", request.param), cwd=ROOT, check=False)
+def extract_release(commit, folder):
+    lookup = subprocess.run((require("git"), "cat-file", "-e", commit), cwd=ROOT, check=False)
     if lookup.returncode:
         pytest.skip("needs the repository's history")
-    return extract_commit(request.param, tmp_path_factory.mktemp("old"))
+    return extract_commit(commit, folder)
+
+
+@pytest.fixture(scope="module")
+def old_release(tmp_path_factory):
+    return extract_release(LAST_RELEASE, tmp_path_factory.mktemp("old"))
 
 
 class Computer:
@@ -153,7 +157,7 @@ def deployment(tmp_path, old_release):
 
 @pytest.mark.broad
 def test_the_guide_upgrades_an_office_and_its_gateway_and_goes_back(deployment, old_release):
-    old_version = read_reported_version(old_release)
+    old_version = read_version(old_release)
     computer, systemd, gateway = deployment
     install, switch, restart, check, go_back = (
         re.findall(r"^[#$] (.*)$", block, re.MULTILINE)
@@ -185,8 +189,7 @@ def test_the_guide_upgrades_an_office_and_its_gateway_and_goes_back(deployment, 
     wait_for(lambda: computer.run(status_line).returncode == 0, "a healthy network")
     text = computer.check(status_line)
     assert re.search(rf"EM .*version {VERSION}, .*healthy", text)
-    old_label = old_version or "not reported (0.4.0 or earlier)"
-    assert re.search(rf"AU .*version {re.escape(old_label)}, .*healthy", text)
+    assert re.search(rf"AU .*version {re.escape(old_version)}, .*healthy", text)
     reports = json.loads(computer.check(f"{status_line} --json"))["offices"]
     versions = {"AU": old_version, "EM": VERSION, "RU": old_version}
     assert {office: report["version"] for office, report in reports.items()} == versions
@@ -225,3 +228,26 @@ def test_old_and_new_offices_catch_up_several_pages_from_each_other(tmp_path, ol
     brief = catch_up._replace(left_at=catch_up.returned_at - 1)
     forked = catch_up._replace(blocks=catch_up.blocks[::-1])
     assert all(find_catch_up_faults(planted, 100) for planted in (brief, forked))
+
+
+@pytest.mark.broad
+def test_an_office_refuses_to_join_a_release_before_the_previous_one_and_can_go_back(tmp_path):
+    too_old = extract_release(RELEASE_0_7_0, tmp_path / "old")
+    advice = f"first upgrade every office to {OLDEST_PEER_VERSION}"
+
+    def file(office, key):
+        wait_for(lambda: network.gateways[office].file(key, "register", mark_named(key)).status == 200, key)
+
+    with start_old_network(tmp_path, too_old, "raft") as network:
+        network.restart_office("EM", ROOT)
+        wait_for(lambda: advice in network.gateways["EM"].fetch_status().get("ailment", ""), "the refusal")
+        assert '"peer-outdated"' in (tmp_path / "EM.log").read_text()
+        assert network.gateways["EM"].file("refused", "register", mark_named("refused")).status == 503
+        file("AU", "without-em")
+
+        assert network.spawn("law", ROOT, "node law AU").wait() == 4
+        assert "older release" in (tmp_path / "law.log").read_text()
+
+        network.restart_office("EM", too_old)
+        wait_for(network.is_healthy, "healthy offices")
+        file("EM", "back")

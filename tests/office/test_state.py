@@ -202,7 +202,7 @@ def test_a_suspended_office_does_not_move_the_legal_calendar(ledger):
     ledger.decide(OUT)
     today = ledger.state.registers.today
     kind, payload = encode_request(filing())
-    late = sign(Transaction(C, 77, DAY.toordinal() + 900, "step", kind, payload), IDEAL.create_signer(C))
+    late = sign(Transaction(C, 2, DAY.toordinal() + 900, "step", kind, payload), IDEAL.create_signer(C))
     ledger.block(late)
 
     assert ledger.state.registers.today == today
