@@ -27,17 +27,17 @@ SAMPLE = (
     ("raft", "broker/down", 2),
     ("pbft", "byzantine/equivocate", 1),
     ("pbft", "crash/half-sent", 1),
-    ("pbft", "insist/one", 1),
+    ("pbft", "retry_storm/one", 1),
     ("hotstuff", "pause/one", 1),
-    ("hotstuff", "lose/all", 2),  # the votes for the last proposal are lost
-    ("hotstuff", "garble/one", 2),
+    ("hotstuff", "loss/all", 2),  # the votes for the last proposal are lost
+    ("hotstuff", "corrupt/one", 2),
     ("hotstuff", "key/consensus-stolen", 1),
-    ("tendermint", "lose/all", 1),
-    ("tendermint", "skew/behind", 1),
+    ("tendermint", "loss/all", 1),
+    ("tendermint", "clock_skew/behind", 1),
     ("tendermint", "duplicate/all", 2),
     ("authority", "partition/isolate", 3),
-    ("authority", "lose/all", 3),  # the first signer of a lap misses TurnTimeouts
-    ("authority", "slow/one", 1),
+    ("authority", "loss/all", 3),  # the first signer of a lap misses TurnTimeouts
+    ("authority", "latency/one", 1),
     ("authority", "clog/one", 3),
     ("hub", "reorder/all", 1),
     ("hub", "relay/silent", 1),
@@ -107,7 +107,7 @@ def test_a_lone_view_change_excuses_only_that_replicas_silence_and_its_view_chan
 
 @pytest.mark.slow
 def test_a_primary_that_left_its_view_alone_is_replaced_at_the_next_filing():
-    observation, differences = check_fault("pbft", "lose/all", 2)
+    observation, differences = check_fault("pbft", "loss/all", 2)
 
     assert (observation.lone_replicas, differences) == ({"QM"}, {})
     assert "QM" in observation.voters
