@@ -50,7 +50,16 @@ INVARIANTS: Final = {
     "true-dates": "no-backdating",
     "taken-once": "at-most-once",
 }
+_FAULT_KINDS: Final = {
+    "lose": "loss",
+    "slow": "latency",
+    "garble": "corrupt",
+    "insist": "retry_storm",
+    "skew": "clock_skew",
+}
 _SENTENCE_KEYS: Final = {
+    "observed:eventually.same_ledger": "observed:eventually.converged",
+    "observed:ranks_from": "observed:priority_date",
     "final": "committed",
     "deal.final": "deal.committed",
     "ends-final": "ends-committed",
@@ -156,9 +165,24 @@ def rename_built_in(invariant: str) -> str:
     return INVARIANTS.get(invariant, invariant)
 
 
+def rename_fault_kind(kind: str) -> str:
+    """Rename the kind of a fault."""
+    return _FAULT_KINDS.get(kind, kind)
+
+
+def rename_check_kind(kind: str) -> str:
+    """Rename the kind of a check or a question."""
+    return "priority_date" if kind == "ranks_from" else kind
+
+
+def rename_rule_key(key: str) -> str:
+    """Rename a key of a voting rule."""
+    return "participation_quorum" if key == "present" else key
+
+
 def rename_setting(text: str) -> str:
-    """Rename a setting of consensus where the id of a step or a fault may stand too."""
-    return translate_setting(text) if text.startswith(("consensus.", "ledgers.")) else text
+    """Rename a setting where the id of a step or a fault may stand too."""
+    return translate_setting(text) if text.startswith(("consensus.", "governance.", "ledgers.")) else text
 
 
 def rename_outcome(outcome: str) -> str:
