@@ -23,7 +23,6 @@ from ipchain.report.migration.names import (
 )
 from ipchain.report.migration.paths import (
     Changes,
-    Convert,
     JsonObject,
     apply_changes,
     convert_keys,
@@ -131,7 +130,6 @@ class Migration:
             ("latency.points.fates", lambda fates: ["committed" if fate == "final" else fate for fate in fates]),
             ("legal.acts.*", _add_recordals),
             ("legal.acts.*.rows.*.gap_days", partial(max, 0)),
-            ("legal.deals.*.ending", rename_outcome),
             ("legal.deals.*.steps.*.1", rename_outcome),
             ("measured.assumed.costs", names.rename_messages),
             ("measured.metrics.*.name", names.rename_metric),
@@ -172,7 +170,7 @@ class Migration:
 
     def _convert_question(self, question: JsonObject) -> JsonObject:
         """Convert a question with its answer: in a run, in a comparison, or in a record."""
-        changes: list[tuple[str, Convert]] = [
+        changes: Changes = [
             ("but_for.*.change", rename_setting),
             ("kind", rename_check_kind),
             ("slots", partial(rename_fields, guarantee="invariant")),
@@ -180,8 +178,6 @@ class Migration:
             ("slots.name", self._names.rename_metric),
             ("slots.stat", self._names.rename_messages),
         ]
-        if question["kind"] == "outcome":
-            changes += ((path, rename_outcome) for path in ("value", "but_for.*.value", "replies.*.value"))
         return apply_changes(changes, question)
 
     def _rename_messages_in_diagram(self, diagram: JsonObject) -> JsonObject:
