@@ -27,7 +27,6 @@ from ipchain.interop.certificate_file import (
 from ipchain.interop.consortium_keys import ConsortiumKeys, format_keys_file, parse_keys_file
 from ipchain.node.freshness import Freshness
 from ipchain.report.result_folder import is_comparison
-from ipchain.report.run_folder import read_scenario, read_summary
 from ipchain.report.verification import ASSUMED_LAW_WARNING, Verification, read_limited_bytes, verify_certificate
 from ipchain.scenario.loader import AdviceHandler, load
 from ipchain.scenario.model import Scenario
@@ -111,7 +110,11 @@ def _load_scenario(source: str | Path, on_advice: AdviceHandler | None) -> Scena
     if is_comparison(folder):
         raise UsageError(f"{folder} holds a comparison; a certificate comes from one run")
     if (folder / "summary.json").exists():
-        return read_scenario(folder, read_summary(folder).made_from.scenario)
+        from ipchain.report.data.stored import StoredRunLoader  # noqa: PLC0415 - loads the code of the answers
+
+        stored = StoredRunLoader(folder)
+        stored.check_same_ledger()
+        return stored.new_scenario
     if (folder / "data").is_dir() and not list_files(folder, ".yaml"):
         raise ComputerError(f"no office runs in {folder}; start it first")
     return load(source, on_advice=on_advice)

@@ -46,7 +46,7 @@ function App() {
           ))}
       </header>
       <p class="note" role="alert">
-        {note || (story && describeStorage(story))}
+        {note || (story && describeOpening(story))}
       </p>
       {story ? <Question story={story} /> : <Page />}
       {!story && (
@@ -59,9 +59,10 @@ function App() {
   );
 }
 
-function describeStorage({ isStored, notice, id }: Story): string {
-  if (!isStored) return say("not-stored");
-  return notice ? say(notice, { id }) : "";
+function describeOpening({ isStored, notice, id, newEdition }: Story): string {
+  const storage = isStored ? notice && say(notice, { id }) : say("not-stored");
+  const law = newEdition && say("older-edition", { edition: newEdition });
+  return [storage, law].filter(Boolean).join(" ");
 }
 
 /** Undo and redo with the usual keys, except in a text field, which has its own history. */

@@ -165,6 +165,12 @@ export interface Law {
   kinds: string[];
 }
 
+/** A text without older editions of the law, and the edition under which it runs. */
+export interface CurrentText {
+  text: string;
+  edition: string;
+}
+
 /** The answers to other questions that differ between two texts, and how many do not. */
 export interface Differences {
   lines: { question: Localized; before: Localized; now: Localized }[];

@@ -7,6 +7,7 @@ import { screen, update } from "./screen";
 import {
   type Answer,
   type Certificates,
+  type CurrentText,
   type Differences,
   type Hint,
   type PrebuiltRuns,
@@ -57,6 +58,9 @@ const HINT_PAUSE_MS = 1000;
 /** This many earlier runs are cached, so that Undo and the switches need no new run. */
 const MAX_CACHED_RUNS = 40;
 
+/** Python decides which editions are older. Only such texts need to wait for it. */
+const MAY_NAME_EDITION = /\blaw\W+\d{4}-\d\d\b/;
+
 const openStories = new Map<string, Story>();
 
 /**
@@ -87,6 +91,8 @@ export class Story {
   isStored = true;
   /** The key of the sentence that says why the story has just got a free id. */
   notice: "other-version" | "other-tab" | null = null;
+  /** The edition of the law under which the story runs, if an older one has just been removed from its text. */
+  newEdition = "";
   text = "";
   /** The text as values; null if it cannot be shown as sentences. */
   data: Mapping | null = null;
@@ -147,6 +153,7 @@ export class Story {
     if (story.isStored) {
       story.storedText = loadStored(`story:${id}`);
       story.edit(story.storedText ?? story.shippedText);
+      void story.removeOlderEditions();
     }
     return story;
   }
@@ -161,6 +168,7 @@ export class Story {
     if (text !== findShippedText(name)) openStories.delete(id);
     const story = Story.named(id);
     story.edit(text);
+    void story.removeOlderEditions();
     if (id !== name) story.notice = "other-version";
     return story;
   }
@@ -263,6 +271,17 @@ export class Story {
     update();
     void this.runText();
   };
+
+  /** Links and stored texts outlive a release, and every run uses the newest law. */
+  private async removeOlderEditions(): Promise<void> {
+    const { text } = this;
+    if (!MAY_NAME_EDITION.test(text)) return;
+    const current = await python.call<CurrentText>("remove_older_editions", { text }, new Map()).catch(asNoResult);
+    if (current instanceof NoResult || text !== this.text || current.text === text) return;
+    this.setText(current.text, 0);
+    this.newEdition = current.edition;
+    update();
+  }
 
   /** Run the current text. There is one run at a time; of the edits made meanwhile, only the last is run. */
   private async runText(): Promise<void> {
@@ -441,6 +460,7 @@ export class Story {
     this.text = text;
     this.data = parseValues(text);
     this.problems = [];
+    this.newEdition = "";
     this.failure = this.hintFailure = null;
     this.isRunRequested = false;
     this.storeText();

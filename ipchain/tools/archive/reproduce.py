@@ -30,7 +30,7 @@ from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.run_folder import find_reader_release, list_legacy_overrides
 from ipchain.report.summary import Summary
 from ipchain.scenario.data.parsed_registers import decode_registers
-from ipchain.scenario.files import ScenarioText
+from ipchain.scenario.files import STORED_RERUN, ScenarioText
 from ipchain.scenario.loader import load_all_cells, load_cell, load_text, to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import MAX_COMPARISON_RUNS
@@ -137,7 +137,9 @@ class ArchivedRun(StoredRun):
             ("scenario.resolved.yaml", list_legacy_overrides(self._files)),
         ):
             source = self._files.read(file, bytes)
-            text = ScenarioText("archived", file, source, inputs, overrides, stored_registers=registers)
+            text = ScenarioText(
+                "archived", file, source, inputs, overrides, code=STORED_RERUN, stored_registers=registers
+            )
             try:
                 load_text(replace(text, reader_release=find_reader_release(self._files)))
             except ScenarioError as error:

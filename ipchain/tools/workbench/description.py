@@ -46,7 +46,7 @@ from ipchain.tools.workbench.law import describe_law_points
 from ipchain.tools.workbench.syntax import Json, describe_syntax
 
 _KEYS_WITH_FIELDS: Final = (
-    *("title", "calendar", "duration", "law", "seed", "dated_by", "recordal", "registers"),
+    *("title", "calendar", "duration", "seed", "dated_by", "recordal", "registers"),
     *("consensus", "governance", "ledgers"),
     *("links", "network", "costs", "witness", "load", "motions", "voters", "steps", "faults", "holdings", "ask"),
 )
