@@ -14,7 +14,11 @@ import pytest
 
 from ipchain.node.broker import certificates, process
 from ipchain.node.broker.expiry import RENEWAL_ADVICE
+from ipchain.node.keys.consortium import encode_consortium
+from ipchain.node.local_network.folder import build_test_consortium
 from ipchain.node.local_network.state import read_state
+from ipchain.scenario.files import ScenarioText
+from ipchain.scenario.loader import load_stored
 from tests.support.cli.commands import HEALTHY, ipchain, write
 from tests.support.node.forked_command import Forked
 from tests.support.node.node_network import PATIENCE_S
@@ -65,7 +69,7 @@ class Operator:
 @pytest.fixture
 def operator(tmp_path):
     pair = HEALTHY.replace("EM, RU, AU", "EM, AU").replace("model: raft", "model: raft\n  block_interval: 20 ms")
-    write(tmp_path, pair=f"{pair}law: 2026-12\n")
+    write(tmp_path, pair=pair)
     yield Operator(tmp_path)
     for state in tmp_path.glob("*/network.json"):
         ipchain("network", "down", "--folder", state.parent, cwd=tmp_path)
@@ -104,7 +108,15 @@ def test_advice_on_the_broker_and_its_certificates(operator, monkeypatch):
             one.wait(PATIENCE_S)
 
 
+def found_under_an_older_law(operator):
+    """Write the consortium file that an earlier release would have left."""
+    text = (operator.cwd / SCENARIO).read_bytes() + b"law: 2026-12\n"
+    consortium = build_test_consortium(operator.cwd / FOLDER, "pair", load_stored(ScenarioText("pair", "pair", text)))
+    (operator.cwd / CONSORTIUM).write_bytes(encode_consortium(consortium))
+
+
 def test_advice_to_the_operator_of_running_offices(operator, monkeypatch):
+    found_under_an_older_law(operator)
     up = operator.types("network", "up", SCENARIO, *THERE, "--gateways")
     operator.files("lamp")
     operator.follows(operator.types("certify", home("EM"), "--right", "lamp"), "verify")

@@ -69,13 +69,6 @@ def test_a_right_whose_fees_are_not_paid_ends(office, kind):
     run(office, *granted(office, kind, "fees: played"), step("2033-12-01", "query", office), more=check).assert_holds()
 
 
-def test_a_closed_edition_does_not_know_how_early_a_fee_can_be_paid():
-    steps = (*granted("CN"), pay("2030-01-15", "CN"), step("2030-12-02", "query", "CN"))
-    result = run("CN", *steps, more="law: 2027-06\nask: {status: pump}")
-
-    assert result.answer.questions[0].missing_facts == (("CN", "registers.patent.duties.annual-fee.opens"),)
-
-
 @pytest.mark.parametrize(
     ("office", "kind", "source"),
     [

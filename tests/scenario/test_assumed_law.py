@@ -101,11 +101,10 @@ def test_overrides_and_switches_address_single_facts():
         ("assume: {all: {transfer.effect: race_notice}}", "E205", "race_notice", "transfer.record_within"),
         ("assume: {EM: {registers.patent.protection.term: 9 years}}", "E205", "9 years", "opposition.mode"),
         ("assume: {KE: KE.yaml}", "E103", "KE.yaml", "name a file"),
-        (f"law: 2026-12\n{SHARED}", "E209", "assume", "law: 2027"),
         (
-            f"{SHARED}steps: [{{at: 5 s, propose: {{at_office: EM, decision: upgrade, version: law 2027-02}}}}]",
+            f"{SHARED}steps: [{{at: 5 s, propose: {{at_office: EM, decision: upgrade, version: 'law {{}}'}}}}]",
             "E209",
-            "law 2027-02",
+            "'law {}'",
             "remove 'assume'",
         ),
     ],
@@ -134,7 +133,7 @@ def test_a_cell_does_not_inherit_the_reform_of_the_baseline():
 def test_a_correction_under_law_is_marked_unless_the_office_file_states_it():
     def correct(value):
         corrections = {"JP": {"transfer.effect": [value, "Draft", "2027-01-01", "verified", ""]}}
-        return load_text(f"law: '2027-03 {json.dumps(corrections)}'\n")
+        return load_text(f"law: '{json.dumps(corrections)}'\n")
 
     assert correct("declaratory").is_law_assumed
     assert not correct("constitutive").is_law_assumed

@@ -58,7 +58,6 @@ def test_months_count_on_the_calendar_from_the_day_of_the_proposal(day, period, 
     text = write(f"id: motion, at: {day} 10:00, {UPGRADE[:-1]}, voting_period: {period}}}")
 
     assert list_deadlines(text) == [(days + 1) * DAY]
-    assert get_periods(text + "\nlaw: 2027-04") == [days * DAY]
     assert parse(text, "vote")[1] == ()
 
 
@@ -68,7 +67,6 @@ def test_the_months_of_a_rule_count_from_the_day_on_which_an_earlier_vote_ends()
     text = write(MOTION, ONE_YES, expulsion, governance=rules)
 
     assert list_deadlines(text) == [32 * DAY, 94 * DAY]  # through 2 April, and from 3 April through 3 June
-    assert get_periods(text + "\nlaw: 2027-04") == [31 * DAY, 61 * DAY]  # to 2 April, and from there to 2 June
     assert describe_constitution(load(text))[0].endswith("votes can be cast for 1 month.")
 
 

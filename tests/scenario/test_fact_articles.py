@@ -163,14 +163,13 @@ expect:
 @pytest.mark.parametrize(
     ("edition", "language", "said"),
     [
-        ("2027-02", "en", "35 U.S.C. § 261</cite>, "),
-        ("2027-01", "en", "35 U.S.C. § 261</cite>, "),
+        (EDITIONS[-1], "en", "35 U.S.C. § 261</cite>, "),
         (
-            law("US", "2027-01", transfer__effect="third_party"),
+            law("US", transfer__effect="third_party"),
             "en",
             "made for a test</cite> (no provision cited) (trade mark law; ",
         ),
-        (law("US", "2027-01", transfer__effect="third_party"), "zh", "\uff08此为关于商标的规定"),
+        (law("US", transfer__effect="third_party"), "zh", "\uff08此为关于商标的规定"),
     ],
 )
 def test_the_report_cites_the_article_for_the_sale_of_a_patent(tmp_path, monkeypatch, edition, language, said):

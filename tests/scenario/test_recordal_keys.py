@@ -105,7 +105,6 @@ LEDGERS = "ledgers: {west: {offices: [US]}, east: {offices: [JP, CN]}}\nlinks: [
 RESALE = "{id: resale, at: 2026-09-08, assign: {right: nova, at_office: US, from: Bob, to: Cem}}"
 QUICK_RIVAL = "{id: rival, at: 2026-09-08, assign: {right: nova, at_office: US, from: Ann, to: Cem}}"
 EARLIER_RIVAL = QUICK_RIVAL.replace("09-08", "08-01").replace("Cem", "Cem, territory: [US]")
-OLDER_FORWARDING = "recordal: forwarded\nlaw: 2027-04"
 ONE_TITLE_REQUESTS = "recordal: each-office\nregisters: one-title"
 PROBLEMS = [
     ("E205", write(SALE, more="recordal: everywhere"), "everywhere"),
@@ -122,11 +121,8 @@ PROBLEMS = [
     ("E209", write(SALE.replace("to: Bob", "to: Bob, territory: [JP]")), "assign"),
     ("E209", write(SALE, "{id: sale-at-JP, query: {right: nova, at_office: JP}}"), "sale-at-JP"),
     ("E209", write(SALE.replace("at:", "received_on: 2026-08-30, at:")), "received_on"),
-    ("E209", write(SALE, offices="offices: [US, JP, CN]", more="recordal: forwarded\nlaw: 2027-03"), "forwarded"),
     ("E209", write(SALE.replace("to: Bob", "to: Bob, signed: 2026-09-02")), "signed"),
     ("E404", write(SALE, more="expect: [{outcome: {step: sale-at-JP, is: final}}]"), "sale-at-JP"),
-    ("W641", write(LICENCE, SALE.replace("09-01", "09-08"), more=OLDER_FORWARDING), "assign"),
-    ("W641", write(SALE, RESALE, more=OLDER_FORWARDING), "assign"),
     ("W641", write(SALE.replace("US", "CN"), RESALE, more=""), "assign"),
     ("W642", write(SALE.replace("US", "CN"), QUICK_RIVAL, more=ONE_TITLE_REQUESTS), "assign"),
     ("W642", write(EARLIER_RIVAL, SALE, more=ONE_TITLE_REQUESTS), "assign"),

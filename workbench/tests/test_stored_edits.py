@@ -10,6 +10,7 @@ from contextlib import ExitStack
 import pytest
 
 import ipchain
+from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.scenario.files import find_scenario
 from tests.support.paths import ROOT
 from tests.support.workbench.tasks import link
@@ -118,6 +119,17 @@ def unpack(address):
 
 
 # ---- links and files ----------------------------------------------------------------------------
+
+
+@pytest.mark.parametrize("is_link", [True, False], ids=["link", "stored"])
+def test_an_older_edition_is_removed_when_a_scenario_opens(new_browser, is_link):
+    older = f"{SMALL}law: 2027-01\n"
+    store = f"localStorage.setItem(`ipchain:${{location.pathname}}:story:theirs`, {json.dumps(older)});"
+    tab = new_browser("")(link(older)) if is_link else new_browser(store)("theirs")
+
+    sentence = tab.run("() => SITE.words.en.page['older-edition']").format(edition=NEWEST_EDITION)
+    tab.wait(f"() => document.querySelector('p.note').textContent === {json.dumps(sentence)}")
+    assert tab.text() == SMALL
 
 
 def test_a_colleague_who_started_the_same_scenario_does_not_replace_mine(new_tab, new_browser):

@@ -105,10 +105,6 @@ def test_an_office_that_crashes_meanwhile_still_enters_the_request(crash_ms):
     assert_holds(result)
 
 
-def test_a_closed_edition_refuses_the_outdated_endorsement():
-    assert list_reasons(run_text(f"{ROTATION}law: 2027-04"), "file") == ["not-endorsed"]
-
-
 def test_a_ledger_that_voids_a_valid_endorsement_is_found(monkeypatch):
     def void_all(_state, entry, _height):
         return ENDORSEMENT_OUTDATED if entry.content.kind == "register" else ""

@@ -57,7 +57,7 @@ expect: [{{outcome: {{step: abroad, is: {outcome}}}}}]
 )
 def test_a_missing_fact_that_may_have_decided_a_step_is_named(tmp_path, office, fact, steps, point):
     filing = f"{{register: {{right: nova, {MARK}, at_office: DE, owner: ann}}}}"
-    story = f'  [{filing}, {steps[1:]}\nlaw: \'2027-01 {{"{office}": {{"{fact}": FACT}}}}\''
+    story = f'  [{filing}, {steps[1:]}\nlaw: \'{{"{office}": {{"{fact}": FACT}}}}\''
     value = "6 months" if "opens" in fact else "anniversary"
     for stated, is_named in (("[]", True), (f'["{value}", "Test", "2026-01-01", "verified", ""]', False)):
         remarks = played(tmp_path, story.replace("FACT", stated)).answer.remarks

@@ -20,10 +20,6 @@ faults:
   - {id: outage, at: 2026-07-14, for: 3 days, crash: JP}
 """
 CLAIM = "register: {right: second, kind: trade-mark, at_office: JP, owner: Alder, words: NOVA, priority_of: first}"
-ADOPTION = """
-  - {id: motion, at: 2026-02-02, propose: {at_office: GB, decision: upgrade, version: law 2027-05}}
-  - vote: {proposal: motion, ballots: {GB: yes, JP: yes, EM: yes}}
-"""
 
 
 def run_text(text, *overrides):
@@ -32,29 +28,22 @@ def run_text(text, *overrides):
     return result
 
 
-@pytest.mark.sampled_in_ci(6)
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(
     ("claim", "overrides", "priority_date"),
     [
         (CLAIM, [], "2026-01-15"),
         (CLAIM + ", confidential: {to: [JP], text: Drawings}", [], "2026-01-15"),
-        (CLAIM, ["law=2027-04"], "2026-07-17"),
         (CLAIM, ["dated_by=order"], "2026-07-17"),
         (CLAIM, ["dated_by={model: receipt, at_most: 2 days}"], "2026-07-17"),
         (CLAIM, ["faults.outage.for=20 days"], "2026-08-03"),
     ],
-    ids=["plain", "confidential", "closed edition", "by order", "past a stated limit", "past the default limit"],
+    ids=["plain", "confidential", "by order", "past a stated limit", "past the default limit"],
 )
 def test_a_filing_at_a_stopped_office_keeps_its_date_within_the_limit(claim, overrides, priority_date):
     result = run_text(OUTAGE.replace("REQUEST", claim), *overrides)
 
     assert priority_date in str(result.ask("priority_date", "second").value)
-
-
-def test_a_filing_keeps_its_date_once_the_members_have_adopted_the_edition():
-    text = OUTAGE.replace("REQUEST", CLAIM).replace("\n  - {id: request", ADOPTION + "  - {id: request")
-
-    assert "2026-01-15" in str(run_text(text, "law=2027-04").ask("priority_date", "second").value)
 
 
 @pytest.mark.parametrize(("office", "right", "since"), [("GB", "first", "2026-07-14"), ("JP", "local", "2026-07-17")])

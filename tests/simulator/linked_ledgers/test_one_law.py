@@ -7,7 +7,7 @@ import pytest
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.names import SECOND
-from ipchain.foundation.trace import ItemsKept, PacketSent, RegisterShown
+from ipchain.foundation.trace import PacketSent, RegisterShown
 from ipchain.interop.publishing import Publisher
 from ipchain.rights.acts import ACTS
 from ipchain.rights.register import Registers
@@ -153,23 +153,6 @@ def test_a_licence_from_the_former_owner_is_told():
         (("volga", 1, 1),)
     }
     assert [outcomes(later)[step] for step in ("lic", "lic2")] == [("refused", "not-owner"), ("committed", "")]
-
-
-@pytest.mark.slow
-def test_an_older_edition_publishes_nothing_and_gets_the_same_report():
-    result = found("two-owners-two-ledgers", overrides=("law=2026-12",))
-
-    assert not seen(result, ItemsKept)
-    why = wording("answer.unheard-edition", edition="2026-12")
-    europe = wording("law.owner-on", owners="Volga Trading", ledger="europe")
-    east = wording("law.owner-on", owners="Aurora Foods", ledger="east")
-    report = said(result)
-    assert f"{europe} and {east}; {why}" in report
-    assert pattern("answer.crossed-entered", office="Rospatent", act=pattern("answer.act-exclusive-licence")).search(
-        report
-    )
-    assert pattern("answer.crossed-refused", office="Rospatent", act=pattern("answer.act-licence")).search(report)
-    assert result.metrics["crossed"].total == 2
 
 
 class TestSharingLess:

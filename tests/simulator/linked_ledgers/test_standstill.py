@@ -72,14 +72,6 @@ def test_expelled_notaries_are_not_believed():
 
 
 @pytest.mark.slow
-def test_under_an_earlier_edition_they_still_are_and_the_check_says_so():
-    scenario, problems = examine(INPUTS / "expelled-notaries-believed.ipchain.yaml", overrides=["law=2026-12"])
-
-    assert [one.code for one in problems] == ["W619", "W619"]
-    assert "one-title" in broken(run(scenario))
-
-
-@pytest.mark.slow
 def test_a_link_that_fell_asleep_again_waits_for_a_motion():
     said = remarks(run(found("note-says-reopened-link-is-asleep")))
 

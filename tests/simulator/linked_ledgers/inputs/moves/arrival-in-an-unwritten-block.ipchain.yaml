@@ -2,7 +2,6 @@ ipchain: 1
 title: Drawn move 127
 seed: 127
 duration: 45000 ms
-law: 2026-12
 offices: {EM: {}, MT: {}, GB: {}, EE: {}, QM: {name: Meridia, near: EM}, JP: {}, KR: {}, SG: {}, QN: {name: Nordia, near: JP}}
 network: {delay: 10 ms}
 parties: {ann: {name: Ann, home: EM}, ben: {name: Ben, home: JP}}

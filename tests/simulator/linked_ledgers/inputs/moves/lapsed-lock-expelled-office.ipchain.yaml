@@ -2,7 +2,6 @@ ipchain: 1
 title: Drawn move 535
 seed: 535
 duration: 38000 ms
-law: 2026-12
 offices: {EM: {}, MT: {}, GB: {}, EE: {}, QM: {name: Meridia, near: EM}, JP: {}, KR: {}, QN: {name: Nordia, near: JP}}
 network: {delay: 10 ms}
 parties: {ann: {name: Ann, home: EM}, ben: {name: Ben, home: JP}}

@@ -2,7 +2,6 @@ ipchain: 1
 title: Drawn move 465
 seed: 465
 duration: 31272 ms
-law: 2026-12
 offices: {EM: {}, MT: {}, QM: {name: Meridia, near: EM}, JP: {}, KR: {}, QN: {name: Nordia, near: JP}}
 network: {delay: 10 ms}
 parties: {ann: {name: Ann, home: EM}, ben: {name: Ben, home: JP}}

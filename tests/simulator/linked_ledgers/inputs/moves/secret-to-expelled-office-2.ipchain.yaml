@@ -2,7 +2,6 @@ ipchain: 1
 title: Drawn move 5941
 seed: 5941
 duration: 34065 ms
-law: 2026-12
 offices: {EM: {}, MT: {}, GB: {}, QM: {name: Meridia, near: EM}, JP: {}, KR: {}, SG: {}, QN: {name: Nordia, near: JP}}
 network: {delay: 10 ms}
 parties: {ann: {name: Ann, home: EM}, ben: {name: Ben, home: JP}}

@@ -2,7 +2,6 @@ ipchain: 1
 title: Drawn move 1509
 seed: 1509
 duration: 28237 ms
-law: 2026-12
 offices: {EM: {}, MT: {}, GB: {}, QM: {name: Meridia, near: EM}, JP: {}, KR: {}, SG: {}, QN: {name: Nordia, near: JP}}
 network: {delay: 10 ms}
 parties: {ann: {name: Ann, home: EM}, ben: {name: Ben, home: JP}}
