@@ -102,7 +102,7 @@ def _list_further_settings(summary: Summary) -> Iterator[str]:
     is_overridden = any(override.startswith("registers=") for override in summary.made_from.overrides)
     if summary.setup is not None and summary.setup.registers != "one-title" and not is_overridden:
         yield Section("registers")(summary.setup.registers)
-    if any(line.topic == "governance" and line.is_relevant for line in summary.measures):
+    if summary.concerns_governance:
         models = dict.fromkeys(summary.governance.split("+"))
         yield from (_say("governance", model=model) for model in models if model != _USUAL_GOVERNANCE)
     if summary.strict:

@@ -26,7 +26,7 @@ from ipchain.report.document.blocks import (
 from ipchain.report.document.terminal import BLANK, Tone
 from ipchain.report.effect_summary import TransactionEffects, describe_effects, name_transactions
 from ipchain.report.measure_tiles import EFFECT_KEYS, MeasureTile
-from ipchain.report.measures import build_load_headline
+from ipchain.report.measures import describe_load_rates
 from ipchain.report.request_counts import count_uncommitted_requests
 from ipchain.report.summary import Summary
 from ipchain.report.terminal.footnotes import Footnotes
@@ -185,7 +185,8 @@ def _format_load_and_warm_up(summary: Summary, ledgers: Sequence[_LedgerValues],
     for ledger in ledgers:
         if ledger.load and ledger.load.committed < _MIN_SUSTAINED_SHARE * ledger.load.offered:
             prefix = f"{ledger.name}: " if ledger.name else ""
-            load = _say("load", rates=build_load_headline(ledger.load).clause)
+            committed, offered = describe_load_rates(ledger.load)
+            load = _say("load", committed=committed, offered=offered)
             yield HangingLine("  ", StyledText(prefix + load.text(language), "doubt"))
     if summary.setup is not None and summary.setup.warm_up_us:
         yield HangingLine("  ", StyledText(_say("warm-up", time=summary.setup.warm_up_us).text(language), "faint"))
@@ -209,8 +210,7 @@ def _format_interoperability(run: PrintableRun) -> Iterator[Content]:
 
 
 def _format_governance(run: PrintableRun, *, verbose: int) -> Iterator[Content]:
-    is_relevant = any(line.topic == "governance" and line.is_relevant for line in run.summary.measures)
-    if not (is_relevant or verbose):
+    if not (run.summary.concerns_governance or verbose):
         return
     tiles = (tile for tile in run.summary.tiles if tile.topic == "governance" and tile.has_value)
     yield from (_format_tile(tile, run.language) for tile in tiles)

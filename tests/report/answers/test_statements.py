@@ -8,7 +8,6 @@ from ipchain.foundation.names import DAY, HOUR, MINUTE, SECOND
 from ipchain.report.answers.compose import build_answer, build_draft
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.answers.statements import state_counterfactual
-from ipchain.report.measures import describe_measures
 from ipchain.report.timeline.build import build_timeline
 from ipchain.scenario.loader import build_question
 from ipchain.sentences.amounts import format_readable_time, format_rounded_percentage
@@ -19,6 +18,7 @@ from ipchain.sentences.sentence import PLACEHOLDER
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
 from tests.support.answers.step_runs import ASSIGNMENT, EXTENSION, FILING, MARK, ask, run_steps
+from tests.support.report.tiles import read_tiles
 from tests.support.wording.sentences import pattern, wording
 
 
@@ -176,9 +176,9 @@ def test_a_wait_across_midnight_without_a_jump_is_given_as_a_duration():
 
 @pytest.mark.slow
 def test_the_commit_latency_says_that_it_ignores_a_refused_request():
-    consensus, *_ = describe_measures(RunFacts(run("asia-cut-off")))
-    latency = wording("measures.without-refused", clause="(max)", count=1, waited="56 s")
-    assert f"{latency}; {wording('measures.downtime-of', length='1.5 s')}" in consensus.text.en
+    tiles = read_tiles(RunFacts(run("asia-cut-off")))
+    assert tiles["commit_latency"].endswith(wording("tile-label.without-refused", label="(max)", count=1))
+    assert tiles["downtime"] == f"1.5 s {wording('tile-label.downtime-of')}"
 
 
 @pytest.mark.slow

@@ -12,7 +12,7 @@ REQUEST_FATES = ("committed", "refused", "pending", "lost")
 DELIVERY_LIMIT_US = 10_000_000
 EXCHANGE_VERBS = {"register", "assign", "deposit", "hand-out", "propose", "vote"}
 
-LOAD_RATES = re.compile(r"([\d.]+)/(\w+) of ([\d.]+)/(\w+) offered")
+LOAD_RATES = re.compile(r"([\d.]+)/(\w+) committed, of ([\d.]+)/(\w+) offered")
 
 TOLERATED_COUNT = re.compile(r"(?:tolerates|covers any) [1-9]")
 
@@ -100,9 +100,13 @@ def check_late_delivery(outputs):
                 yield f"the technical pass rate is 100%, but {request['request']} waited {until - request['due']} us"
 
 
+def join_tiles(summary):
+    return "; ".join(f"{tile['value']['en']} {tile['label']['en']}" for tile in summary["tiles"])
+
+
 def check_load_rates(outputs):
     """The rate beside the offered load has its unit, and is no higher, since the load starts with the run."""
-    measures = " ".join(list_texts(outputs.summary["measures"]))
+    measures = join_tiles(outputs.summary)
     for rates in LOAD_RATES.finditer(measures):
         committed, committed_unit, offered, offered_unit = rates.groups()
         if committed_unit != offered_unit or float(committed) > float(offered):
@@ -146,8 +150,8 @@ def check_faults_without_effect(outputs):
 
 
 def check_request_counts(outputs):
-    """The fates of the requests add up, over the ledgers too, and match the trace and the line on consensus."""
-    measures = " ".join(list_texts(outputs.summary["measures"]))
+    """The fates of the requests add up, over the ledgers too, and match the trace and the tiles."""
+    measures = join_tiles(outputs.summary)
     total = Counter()
     for ledger in outputs.ledgers:
         counts = ledger.summary["requests"]
