@@ -4,13 +4,19 @@ import pytest
 
 from ipchain.cli.app import main
 from tests.support.released.releases import RELEASED, unpack
-from tests.support.released.stored_ledgers import open_release
+from tests.support.released.stored_ledgers import open_release, open_rulings
 
 
 @pytest.fixture(scope="session")
 def scenarios_of(tmp_path_factory):
     """Give the scenarios of a release by name. Tests share them, because loading costs more than replaying."""
     return cache(lambda release: open_release(release, tmp_path_factory.mktemp(release)))
+
+
+@pytest.fixture(scope="session")
+def rulings_of(tmp_path_factory):
+    """Give the scenarios of an archive of `RULINGS` by name."""
+    return cache(lambda name: open_rulings(name, tmp_path_factory.mktemp("rulings")))
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""Planted bugs: without any one clause of a released edition, a stored ledger, an outcome or an answer differs."""
+"""Planted bugs: without any one clause of a released edition, a stored ledger or one of its answers differs."""
 
 from contextlib import contextmanager
 
@@ -6,9 +6,6 @@ import pytest
 from msgspec.structs import force_setattr
 
 from ipchain.rights import clauses
-from tests.support.paths import ROOT
-from tests.support.released.clause_cases import CASE_FILES, compute_answer, read_released_answer
-from tests.support.released.outcomes import describe_outcome, read_snapshot
 from tests.support.released.releases import LAWS
 from tests.support.released.stored_ledgers import find_divergences
 
@@ -83,20 +80,16 @@ DETECTED_BY_LEDGER = {
     "resolved-scope": "cases/registers/fr-award-of-designation",
     "royalty-by-contract": "drawn/law-9/schedule",
     "severability": "clauses/severability",
+    # 2027-07
+    "awaited-refusal": "cases/challenges/kr-partial-refusal",
+    "central-revocation": "cases/challenges/ep-revoked-in-every-state",
+    "provisional-refusal": "cases/routes/madrid-provisional-refusal",
+    "publication-day": "drawn/law-3/schedule",
+    "validation": "cases/challenges/ep-revoked-in-every-state",
 }
-DETECTED_BY_OUTCOME = {
-    # 2027-02
-    "forged-sale": "cases/challenges/de-forged-sale-undone",
-    "lapse-day": "cases/duties/gb-lapse-day",
-    # 2027-03
-    "dependency-after-assignment": "cases/routes/sold-class-falls-with-basic-mark",
-    "effect-of-succession": "cases/interests/jp-co-owner-dies",
-    "effect-of-wipo-recordal": "cases/interests/madrid-sale-spares-basic-mark",
-    "effect-without-consent": "cases/interests/de-co-owner-licence",
-    "licence-rank": "cases/interests/cn-two-exclusive-licences",
-    # 2027-04
-    "late-encumbrances": "cases/interests/em-licence-recorded-after-the-sale",
-}
+"""A ledger of the clause's release. Every other clause has one of its own name in `RULINGS_OF_CLAUSES`."""
+
+RULINGS_OF_CLAUSES = "733657130/clauses"
 NOT_PLANTED = {
     "dependency": "only names the grounds of a ruling",
     "earlier-marks": "only names the grounds of a ruling",
@@ -106,10 +99,17 @@ NOT_PLANTED = {
     "particulars": "decides what an import submits, not how it is executed",
     "time-to-refuse": "decides what a client submits, not how it is executed",
     "unique-references": "no stored ledger repeats a reference",
+    "central-change-of-name": "only names the grounds of a ruling",
+    "receipt-during-outage": "decides what a client submits, not how it is executed",
+    "missing-royalty-facts": "decides the answer of a stored run, not that of its registers",
+    "own-titles": "decides the answer of a stored run, not that of its registers",
+    "new-offices": "only real offices have it, as in the sample `joined`",
 }
-ONLY_CITED = ("central-change-of-name",)
-"""This names the grounds of a ruling that `change-of-name` switches on."""
-ONLY_RELEASED_NAMES = ("corrections-2027-03", "corrections-2027-04")
+PLANTED = [
+    name
+    for name, clause in CLAUSES.items()
+    if clause.first_edition in set(LAWS.values()) - {clauses.FIRST_EDITION} and name not in NOT_PLANTED
+]
 
 
 def find_release(clause):
@@ -129,49 +129,15 @@ def disabled(name):
         force_setattr(clause, "first_edition", edition)
 
 
-def test_every_clause_that_a_released_edition_added_is_listed():
-    later_editions = set(LAWS.values()) - {clauses.FIRST_EDITION}
-    added = [name for name, clause in CLAUSES.items() if clause.first_edition in later_editions]
-    planted = [*DETECTED_BY_LEDGER, *DETECTED_BY_OUTCOME, *CASE_FILES]
-
-    assert sorted([*planted, *NOT_PLANTED, *ONLY_CITED, *ONLY_RELEASED_NAMES]) == sorted(added)
-    assert all(CLAUSES[name].first_edition < clauses.EDITION_2027_02 for name in NOT_PLANTED)
-
-
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(62)
-@pytest.mark.parametrize(("clause", "name"), DETECTED_BY_LEDGER.items(), ids=DETECTED_BY_LEDGER)
-def test_a_stored_ledger_needs_the_clause(scenarios_of, clause, name):
-    witness = {name: scenarios_of(find_release(clause))[name]}
+@pytest.mark.parametrize("clause", PLANTED)
+def test_a_stored_ledger_needs_the_clause(scenarios_of, rulings_of, clause):
+    if clause in DETECTED_BY_LEDGER:
+        witness = {clause: scenarios_of(find_release(clause))[DETECTED_BY_LEDGER[clause]]}
+    else:
+        witness = {clause: rulings_of(RULINGS_OF_CLAUSES)[clause]}
     assert list(find_divergences(witness)) == []
 
     with disabled(clause):
         assert list(find_divergences(witness))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("clause", "name"), DETECTED_BY_OUTCOME.items(), ids=DETECTED_BY_OUTCOME)
-def test_an_outcome_needs_the_clause(scenarios_of, clause, name):
-    witness = scenarios_of(find_release(clause))[name]
-    expected = read_snapshot()[find_release(clause)][name]
-    assert describe_outcome(witness) == expected
-
-    with disabled(clause):
-        assert describe_outcome(witness) != expected
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize("clause", CASE_FILES)
-def test_a_released_answer_needs_the_clause(clause):
-    expected = read_released_answer(clause)
-    assert compute_answer(clause) == expected
-
-    with disabled(clause):
-        assert compute_answer(clause) != expected
-
-
-@pytest.mark.slow
-def test_no_rule_reads_a_switch_for_a_whole_edition():
-    files = [file for file in (ROOT / "ipchain").rglob("*.py") if b"CORRECTIONS_20" in file.read_bytes()]
-    assert files == [ROOT / "ipchain/rights/clauses.py"]

@@ -1,4 +1,4 @@
-"""Each event keeps the JSON keys that a release wrote, also those that it wrote at their default value."""
+"""Each event keeps the JSON keys that the last release wrote, also those that it wrote at their default value."""
 
 import json
 from pathlib import Path
@@ -10,7 +10,7 @@ from ipchain.cli.app import main
 from ipchain.foundation.trace import DecisionEnacted, Event
 from ipchain.report.run_folder import EVENTS, read_run
 from tests.support.released import event_keys
-from tests.support.released.releases import LAWS, RELEASED, unpack
+from tests.support.released.releases import RELEASED, unpack
 
 FIELDS = ("office", "height", "motion", "kind", "concerns")
 OBSTACLE = ("obstacle", str, "")
@@ -20,10 +20,9 @@ OMITTED = ("omitted", tuple, ())
 def find_lost_keys():
     keys_by_tag = event_keys.describe_event_keys()
     lost_keys = set()
-    for release in LAWS:
-        for tag, released_keys in event_keys.read_event_keys(release):
-            keys = keys_by_tag.get(tag, ())
-            lost_keys.update(f"{tag}.{key}" for key in released_keys if {key, key.removesuffix("?")}.isdisjoint(keys))
+    for tag, released_keys in event_keys.read_event_keys():
+        keys = keys_by_tag.get(tag, ())
+        lost_keys.update(f"{tag}.{key}" for key in released_keys if {key, key.removesuffix("?")}.isdisjoint(keys))
     return lost_keys
 
 

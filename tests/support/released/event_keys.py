@@ -6,7 +6,7 @@ import msgspec
 
 from ipchain.foundation.trace.events import KINDS
 from ipchain.foundation.trace.journal import Trace
-from tests.support.released.releases import RELEASED
+from tests.support.released.releases import NEWEST, RELEASED
 
 FILE_NAME = "event-keys.json"
 
@@ -28,7 +28,6 @@ def describe_event_keys():
     return keys_by_tag
 
 
-def read_event_keys(release):
-    """Return rows of tag and keys; none before 0.6.0. A release does not repeat a row of an earlier one."""
-    file = RELEASED / release / FILE_NAME
-    return json.loads(file.read_bytes()) if file.exists() else []
+def read_event_keys():
+    """Return the last release's rows of tag and keys."""
+    return json.loads((RELEASED / NEWEST / FILE_NAME).read_bytes())

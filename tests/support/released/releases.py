@@ -1,7 +1,6 @@
 """The releases that are pinned in this folder, and access to their scenarios."""
 
 import lzma
-import re
 import shutil
 import tarfile
 from pathlib import Path
@@ -64,17 +63,9 @@ def find_scenarios(folder):
     return {file.relative_to(folder).as_posix().removesuffix(SUFFIX): file for file in files}
 
 
-def state_law(file, release):
-    """Write the release's edition into a scenario that names none, as its owner would after an upgrade."""
-    text = file.read_text(encoding="utf-8")
-    if not re.search(r"^law:", text, re.MULTILINE):
-        file.write_text(f"{text}\nlaw: {LAWS[release]}\n", encoding="utf-8")
-
-
 def select_runs(scenario):
     """Choose what to run: the scenario, every cell of a comparison of links, or the first cell of another one."""
     if not scenario.compare:
         return (scenario,)
     cells = load_all_cells(scenario)
-    has_links = any(getattr(cell, "links", ()) for cell in cells)  # the first release had no such field
-    return cells if has_links else cells[:1]
+    return cells if any(cell.links for cell in cells) else cells[:1]
