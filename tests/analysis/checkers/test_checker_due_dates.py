@@ -16,7 +16,6 @@ STORY = """\
 ipchain: 1
 title: A boundary day
 calendar: 2026-01-01
-law: {law}
 duration: 5 s
 offices: {{QM: {{name: M, near: EM}}, QN: {{name: N, near: RU}}}}
 consensus: hub
@@ -31,28 +30,26 @@ expect:
 """
 
 LAST_DAYS = {
-    "oppose: {right: mark, at_office: QM, by: cat}": (date(2026, 3, 31), date(2026, 4, 1)),
-    "register: {right: later, kind: trade-mark, at_office: QM, owner: ann, priority_of: mark}": (date(2026, 7, 1),) * 2,
-    "license: {right: mark, at_office: QM, from: ann, to: cat, territory: [QM]}": (date(2026, 1, 31),) * 2,
-    "renew: {right: mark, at_office: QM}": (date(2036, 6, 30), date(2036, 7, 1)),
-    "correct: {right: mark, at_office: QM}": (date(2035, 12, 31), date(2036, 1, 1)),
+    "oppose: {right: mark, at_office: QM, by: cat}": date(2026, 4, 1),
+    "register: {right: later, kind: trade-mark, at_office: QM, owner: ann, priority_of: mark}": date(2026, 7, 1),
+    "license: {right: mark, at_office: QM, from: ann, to: cat, territory: [QM]}": date(2026, 1, 31),
+    "renew: {right: mark, at_office: QM}": date(2036, 7, 1),
+    "correct: {right: mark, at_office: QM}": date(2036, 1, 1),
 }
-LAWS = ("2026-12", "2027-01")
 
 
-def finding(act, day, law):
-    scenario, problems = parse(STORY.format(days=(day - date(2026, 1, 1)).days, act=act, law=law), "boundary")
+def finding(act, day):
+    scenario, problems = parse(STORY.format(days=(day - date(2026, 1, 1)).days, act=act), "boundary")
     assert scenario is not None, problems
     return next(one.finding for one in run(scenario, measured=False).verdicts if one.id == "dates")
 
 
 @pytest.mark.broad
-@pytest.mark.parametrize("law", LAWS)
 @pytest.mark.parametrize("after", [0, 1])
 @pytest.mark.parametrize("act", LAST_DAYS, ids=lambda act: act.partition(":")[0])
-def test_a_register_that_is_one_day_off_is_caught(act, after, law, monkeypatch):
-    day = LAST_DAYS[act][LAWS.index(law)] + timedelta(days=after)
-    assert finding(act, day, law) is Finding.HOLDS
+def test_a_register_that_is_one_day_off_is_caught(act, after, monkeypatch):
+    day = LAST_DAYS[act] + timedelta(days=after)
+    assert finding(act, day) is Finding.HOLDS
     honest, wrong = executor.parse_entry, -1 if after else 1
 
     def misread(entry):
@@ -60,7 +57,7 @@ def test_a_register_that_is_one_day_off_is_caught(act, after, law, monkeypatch):
         return replace(parsed, legal_date=parsed.legal_date + wrong * (parsed.reference == "asked"))
 
     monkeypatch.setattr(executor, "parse_entry", misread)
-    assert finding(act, day, law) is Finding.DOES_NOT_HOLD
+    assert finding(act, day) is Finding.DOES_NOT_HOLD
 
 
 @pytest.mark.parametrize(
@@ -106,7 +103,6 @@ def test_a_surrender_that_was_received_before_a_late_renewal_follows_it(kind, ex
     story = f"""\
 ipchain: 1
 title: A surrender behind a renewal
-law: 2027-01
 calendar: 2026-01-01
 offices: {{QM: {{name: M, near: EM}}, QN: {{name: N, near: US}}}}
 consensus: hub

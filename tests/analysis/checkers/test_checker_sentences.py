@@ -65,7 +65,8 @@ def test_every_guarantee_has_its_sentence():
 
 STORED_ONLY = {"agree.nothing-asked", "agree.go-on", "agree.without-fault", "agree.held", "limit.no-request"}
 STORED_ONLY |= {f"ballot.{key}" for key in ("period-too-short", "no-member", "name-used", "no-motion", "no-vote")}
-STORED_ONLY |= {"ballot.no-choice", "ballot.late", "ballot.second"}
+STORED_ONLY |= {"ballot.no-choice", "ballot.late", "ballot.second", "register-rules.older-law"}
+STORED_ONLY |= {"contract-once.old-law", "named-changes.old-law", "office-order.old-law"}
 """Results of the releases have these sentences, and can be shown in another language."""
 
 

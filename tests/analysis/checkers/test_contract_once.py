@@ -146,11 +146,6 @@ def test_the_sale_of_another_division_does_not_bar_the_licence_of_a_former_owner
     assert not map_violations(steps)
 
 
-def test_a_closed_edition_is_not_tested_and_keeps_its_verdict():
-    finding, verdict = run_story([DATED_SALE, at_gb(DATED_SALE)], "law: 2027-04\n")
-    assert (finding, verdict.finding) == (Finding.HOLDS, Finding.NOT_TESTED)
-
-
 def test_an_expectation_of_that_name_replaces_the_invariant():
     _, verdict = run_story([SALE], f"expect: [{{id: {NAME}, always: one-owner}}]\n")
     assert not verdict.built_in

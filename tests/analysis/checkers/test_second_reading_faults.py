@@ -1,4 +1,4 @@
-"""Each rule of the edition 2027-02 has a planted fault, which the second reading finds in a story that holds."""
+"""The second reading finds planted faults in restoration, priority, entitlement and terms, in stories that hold."""
 
 import pytest
 from msgspec.structs import replace
