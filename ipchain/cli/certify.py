@@ -34,7 +34,7 @@ def certify(
     json: Json = False,
     require_current: RequireCurrent = False,
 ) -> Exit:
-    """Write certificates with Ed25519 signatures. A run is repeated for that."""
+    """Write certificates with Ed25519 signatures. A run is repeated for that, and must give the same ledger."""
     from ipchain.report.certificate_files import write_certificates  # noqa: PLC0415 - not for --help
 
     language = parse_language(lang)
