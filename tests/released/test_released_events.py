@@ -34,12 +34,16 @@ def test_no_event_has_lost_a_key():
     ("fields", "options", "lost_keys"),
     [
         ([*FIELDS[1:], OBSTACLE, OMITTED], {}, {"DecisionEnacted.office"}),
-        ([*FIELDS, OBSTACLE], {}, {"DecisionEnacted.omitted?"}),
-        ([*FIELDS, OBSTACLE, OMITTED], {"omit_defaults": True}, {"DecisionEnacted.obstacle"}),
+        ([*FIELDS, OBSTACLE], {}, {"DecisionEnacted.omitted"}),
+        (
+            [*FIELDS, OBSTACLE, OMITTED],
+            {"omit_defaults": True},
+            {"DecisionEnacted.obstacle", "DecisionEnacted.omitted"},
+        ),
         ([*FIELDS, OBSTACLE, OMITTED], {"rename": {"kind": "sort"}}, {"DecisionEnacted.kind"}),
         ([*FIELDS, OBSTACLE, OMITTED, ("new", int, 0)], {}, set()),
     ],
-    ids=["removed", "optional-removed", "default-omitted", "renamed", "added"],
+    ids=["removed", "last-removed", "default-omitted", "renamed", "added"],
 )
 def test_a_planted_loss_is_caught_and_an_addition_is_none(monkeypatch, fields, options, lost_keys):
     planted = defstruct("DecisionEnacted", fields, bases=(Event,), tag=True, **options)
@@ -48,6 +52,12 @@ def test_a_planted_loss_is_caught_and_an_addition_is_none(monkeypatch, fields, o
     )
 
     assert find_lost_keys() == lost_keys
+
+
+def test_a_key_that_was_omitted_at_its_default_may_be_written_but_not_lost(monkeypatch):
+    monkeypatch.setattr(event_keys, "read_event_keys", lambda: [("DecisionEnacted", ["office?", "gone?"])])
+
+    assert find_lost_keys() == {"DecisionEnacted.gone?"}
 
 
 def read_stored_decisions(folder):
