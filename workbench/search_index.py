@@ -11,7 +11,6 @@ from typing import Any, Final
 
 from msgspec import Struct
 
-from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.files import list_shipped_cases, list_shipped_needs, list_shipped_scenarios
 from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.reading.translation import translate_tree
@@ -136,7 +135,7 @@ def _list_named_keys(file: ShippedFile) -> list[str]:
     """List the file's keys by their names, as the glossary has them, however the file spells them."""
     tree = parse_with_repairs(file.text.encode(), file.name, allow_large=True).tree
     assert isinstance(tree, MapNode), file.name
-    return sorted(set(_iter_format_keys(strip_positions(translate_tree(tree, lookup=to_name)))))
+    return sorted(set(_iter_format_keys(strip_positions(translate_tree(tree)))))
 
 
 def _keep_keys_of_glossary(keys: Iterable[str]) -> list[str]:

@@ -8,7 +8,6 @@ from docs._tools.commands_page import format_commands_page
 from docs._tools.errors_page import format_errors_page
 from docs._tools.findings_page import format_findings_page
 from docs._tools.glossary_page import format_glossary_page
-from docs._tools.ids_table import format_ids_table
 from docs._tools.invariants_table import format_invariants_table
 from docs._tools.log_table import format_monitoring_page
 from docs._tools.markdown_text import fill_generated_parts
@@ -24,7 +23,6 @@ FORMATTERS: Final[Mapping[str, Callable[[], str]]] = {
     "../operate/monitoring.md": format_monitoring_page,
     "commands.md": format_commands_page,
     "errors.md": format_errors_page,
-    "files.md": lambda: fill_generated_parts(REFERENCE / "files.md", format_ids_table()),
     "glossary.md": format_glossary_page,
     "invariants.md": lambda: fill_generated_parts(REFERENCE / "invariants.md", format_invariants_table()),
     "metrics.md": format_metrics_page,

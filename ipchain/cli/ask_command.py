@@ -8,12 +8,11 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
-from ipchain.foundation.vocabulary import to_name
 from ipchain.report.run_lookup import DEFAULT_RUNS
 from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
 
-_KIND_NAMES: Final = ", ".join(to_name("question", kind) for kind in QUESTION_SLOTS)
+_KIND_NAMES: Final = ", ".join(QUESTION_SLOTS)
 
 
 def ask(

@@ -23,7 +23,6 @@ from ipchain.report.build import describe_python, find_commit, find_dependency_v
 from ipchain.report.folder import FolderContents
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.redaction import redact_argument
-from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
 from ipchain.sentences.visible_text import encode_json_file
@@ -163,7 +162,7 @@ def format_reproduce_command(
     for axis, variant in cell.items():
         arguments += ["--where", f"{axis}={variant}"]
     for override in overrides:
-        arguments += ["--set", respell_override(override)]
+        arguments += ["--set", override]
     if signatures != "ideal":
         arguments += ["--signatures", signatures]
     if strict:

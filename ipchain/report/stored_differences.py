@@ -7,7 +7,6 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
-from ipchain.foundation.vocabulary import to_name
 from ipchain.report.outcomes import compare_outcomes
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_folder import read_summary
@@ -65,7 +64,7 @@ def _index_children(value: YamlData | None) -> dict[str, YamlData]:
 def _read_settings(folder: Path) -> YamlData | None:
     raw = ResultFolder(folder).read(_RESOLVED_SCENARIO, bytes)
     tree = parse_with_repairs(raw, _RESOLVED_SCENARIO, allow_large=True).tree
-    return strip_positions(translate_tree(tree, lookup=to_name)) if isinstance(tree, MapNode) else None
+    return strip_positions(translate_tree(tree)) if isinstance(tree, MapNode) else None
 
 
 def _format_group(group: str, lines: Sequence[str], language: Language, max_lines: int | None) -> Iterator[str]:

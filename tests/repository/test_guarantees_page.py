@@ -5,7 +5,6 @@ import re
 import pytest
 
 from ipchain.cli.app import main
-from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.guarantee_words import BUILT_IN_GUARANTEES, GUARANTEES, LINK_GUARANTEES
 from ipchain.simulator.runner import run
@@ -21,10 +20,6 @@ def read_page(path):
 
 def list_blocks(path, language):
     return re.findall(rf"```{language}\n(.*?)```", read_page(path), re.DOTALL)
-
-
-def list_names(invariants):
-    return [to_name("invariant", invariant) for invariant in invariants]
 
 
 OPENING_LINES, *EXAMPLES = list_blocks(PAGE, "yaml")
@@ -47,7 +42,7 @@ def test_every_guarantee_has_a_default_invariant_and_an_example_that_expects_it(
     expected_invariants = set(re.findall(r"(?m)^  - ([a-z-]+)$", "".join(EXAMPLES)))
 
     assert {"agreement", "office-order", "liveness"} <= invariants
-    assert invariants <= set(list_names(BUILT_IN_GUARANTEES))
+    assert invariants <= set(BUILT_IN_GUARANTEES)
     assert invariants == expected_invariants
 
 
@@ -65,7 +60,7 @@ def test_the_reference_lists_every_invariant_and_details_no_other():
     listed = re.findall(r"(?m)^\| `([a-z-]+)`", generated_part)
     detailed = re.findall(r"(?m)^`([a-z-]+)` \|", written_part.partition("\n## Liveness")[0])
 
-    assert sorted(listed) == sorted(list_names((*GUARANTEES, *LINK_GUARANTEES)))
+    assert sorted(listed) == sorted((*GUARANTEES, *LINK_GUARANTEES))
     assert "agreement" in detailed
     assert set(detailed) <= set(listed)
 

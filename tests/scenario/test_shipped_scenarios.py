@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from ipchain.scenario.describing.rewording import reword_text
+from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import (
     LARGE_GROUP_PREFIX,
     SUFFIX,
@@ -86,10 +86,11 @@ def test_every_step_and_fault_of_a_shipped_scenario_has_a_caption_of_its_own(nam
     assert raw.count("label: ") >= len(scenario.written_steps) + len(scenario.faults)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["rights/cable-cut", "comparisons/two-stories"])
-def test_a_scenario_is_the_sample_with_names_in_place_of_ids(name):
+def test_a_scenario_is_its_sample_in_another_spelling(name):
     sample = ROOT / "tests/scenario/inputs" / f"{name.rpartition('/')[2]}.ipchain.yaml"
-    assert dict(list_shipped_scenarios())[name].read_bytes() == reword_text(sample.read_text("utf-8")).encode()
+    assert dump_resolved_yaml(load(name)) == dump_resolved_yaml(load(sample))
 
 
 @pytest.mark.slow

@@ -39,7 +39,7 @@ function listRowTexts({ data }: Story, { list, value }: EventLine): string[] {
   const values = listScalars(value[verb]);
   const shape = word && findWrittenForm(word.shape, value[verb]);
   const details = shape?.is === "group" ? shape.keys.filter(({ key }) => keys.includes(key)) : [];
-  const names = [word?.name, ...details.map(({ name }) => name)];
+  const names = [word?.key, ...details.map(({ key }) => key)];
   const terms = site.search.terms.filter((term) => term.keys.some((name) => names.includes(name)));
   const filings = entries(data, "steps").map(({ register }) => asMapping(register));
   return [

@@ -11,7 +11,6 @@ import { focus } from "./screen";
 import { formatPathLabel } from "./settings";
 import type { Answer, Differences } from "./site";
 import { fillTemplate } from "./slots";
-import { spellSetting } from "./spelling";
 import type { Run, Story } from "./story";
 import { Numeral } from "./switch";
 import { switchedOff } from "./text";
@@ -107,7 +106,7 @@ function Edits({ story, pinned }: { story: Story; pinned: Run }) {
         if (isRemovedEvent) return [];
         const row = findRow(now, id) ?? findRow(pinned, id);
         if (row) return [localise(row.name)];
-        return [id.startsWith("assume.") ? say("an-assumption") : spellSetting(id)];
+        return [id.startsWith("assume.") ? say("an-assumption") : id];
       });
   const withJump = (line: EventLine, { data }: Pick<Run, "data">) => {
     const all = entries(data, line.list);

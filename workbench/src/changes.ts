@@ -172,7 +172,7 @@ export function addRow(story: Story, list: string, word: Key): void {
   const runTimes = { at: formatDuration(tenthS), for: formatDuration(2 * tenthS) };
   const times = hasDates(story.data) ? chooseFaultTimes(story.data) : runTimes;
   const row = {
-    id: freshName(story.text, word.name.replaceAll("_", "-")),
+    id: freshName(story.text, word.key.replaceAll("_", "-")),
     ...(hasDuration(list, word) ? times : {}),
     [word.key]: chooseInitialValue(story, word),
   };

@@ -115,7 +115,7 @@ export function listOptions(story: Story, shape: Shape, verbs: string[] = []): O
   // If the file gives only a number of offices, there are no names to offer.
   const members = (...more: string[]) =>
     listOffices(data).length ? [...offices(listOffices(data)), ...words(more)] : null;
-  if (shape.is === "word") return shape.words.map((value, i) => ({ value, label: optionLabel(value, shape.names[i]) }));
+  if (shape.is === "word") return shape.words.map((value) => ({ value, label: optionLabel(value) }));
   if (shape.is !== "scalar") return null;
   switch (shape.kind) {
     case "office":

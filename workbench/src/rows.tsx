@@ -69,7 +69,7 @@ function VerbMenu({ story, list }: { story: Story; list: string }) {
     .words.filter(
       (word) =>
         !excluded.includes(word.key) &&
-        finds(getVerbName(word.key), word.key, word.name, about(word), ...listSynonyms(word)),
+        finds(getVerbName(word.key), word.key, about(word), ...listSynonyms(word)),
     )
     .sort((first, second) => rank(first) - rank(second));
   const add = (word: Key) => {

@@ -8,9 +8,7 @@ export interface Localized {
 }
 
 export interface Key {
-  /** Its id, and the name that people type. */
   key: string;
-  name: string;
   meaning: Localized;
   required: boolean;
   default: string;
@@ -35,7 +33,7 @@ export interface Choice extends Omit<Group, "is"> {
 
 export type Shape =
   | { is: "scalar"; kind: string; example: string }
-  | { is: "word"; words: string[]; names: string[] }
+  | { is: "word"; words: string[] }
   | { is: "list"; of: Shape; least: number }
   | { is: "keyed"; key: Shape; of: Shape }
   | { is: "either"; forms: Shape[] }
@@ -44,7 +42,7 @@ export type Shape =
 
 /** How a key or a single value may be spelled. */
 export interface Spellings {
-  terms?: [id: string, name: string, ...synonyms: string[]][];
+  terms?: [name: string, ...synonyms: string[]][];
   /** It may be a dotted path, such as `consensus.protocol`. */
   isPath?: boolean;
 }
@@ -54,7 +52,7 @@ export interface Syntax {
   scalar?: Spellings;
   item?: Syntax;
   key?: Spellings;
-  /** A group has `fields`, by id; a mapping with the author's keys has one `value` for all. */
+  /** A group has `fields`, by name; a mapping with the author's keys has one `value` for all. */
   fields?: Record<string, Syntax>;
   value?: Syntax;
   /** The key to which a bare value in place of the group belongs. */

@@ -122,12 +122,10 @@ function withPartiesById(text: string, [section, id]: Path): string {
 
 /** Write out what a value leaves implied, so that it can take another key or entry. Any other value stays as it is. */
 function withLongForm(text: string, location: Location): string {
-  const { node, syntax, translator } = location;
+  const { node, syntax } = location;
   const written = toValue(node);
   const impliedKey = findImpliedKey(written, syntax);
-  if (typeof impliedKey === "string") {
-    return replace(text, location, { [translator.spellKey(impliedKey, syntax)]: written });
-  }
+  if (typeof impliedKey === "string") return replace(text, location, { [impliedKey]: written });
   // Among several entries, a bare value would be ambiguous: `load: [1/s, 5/s]`.
   const onlyEntry = isSeq(node) && node.items.length === 1 ? findChild(location, 0) : undefined;
   if (onlyEntry && isScalar(onlyEntry.node)) return withLongForm(text, onlyEntry);
@@ -161,7 +159,7 @@ export function put(original: string, path: Path, value: Value): string {
 
   const fitsShortForm = isScalar(target?.node) && asText(value) !== "";
   if (target?.node && (!target.isImplied || fitsShortForm)) {
-    return replace(text, target, target.translator.spell(value, target.syntax, toValue(target.node)));
+    return replace(text, target, target.translator.keepSpelling(value, target.syntax, toValue(target.node)));
   }
   const expanded = parent ? withLongForm(text, parent) : text;
   if (expanded !== text) return put(expanded, path, value);
@@ -169,13 +167,11 @@ export function put(original: string, path: Path, value: Value): string {
     return put(text, parentPath, typeof key === "number" ? [value] : { [key]: value });
   }
 
-  const { node, syntax, translator } = parent;
-  const written = translator.spell(value, getInnerSyntax(syntax, key));
-  if (!target) return append(text, node, translator.spellKey(String(key), syntax), written);
+  if (!target) return append(text, parent.node, String(key), value);
 
   // YAML allows a key without a colon or a value: `{crash}`.
   const keyEnd = findEnd(text, target.keyNode);
-  return splice(text, keyEnd, keyEnd, `: ${formatFlow(written)}`);
+  return splice(text, keyEnd, keyEnd, `: ${formatFlow(value)}`);
 }
 
 /** Add a value that is already spelled to a mapping, under this key, or to a list. */
@@ -230,11 +226,10 @@ export function insert(text: string, list: string, i: number, entry: Value): str
   if (successor.isImplied || !isSeq(parent)) return insert(withLongForm(text, location), list, i, entry);
 
   const next = successor.node;
-  const value = successor.translator.spell(entry, successor.syntax);
-  if (parent.flow) return splice(text, findStart(next), findStart(next), `${formatFlow(value)}, `);
+  if (parent.flow) return splice(text, findStart(next), findStart(next), `${formatFlow(entry)}, `);
   const dash = text.lastIndexOf("-", findStart(next) - 1);
   const offset = lineStart(text, dash);
-  return splice(text, offset, offset, `${formatBlockItem(value, text.slice(offset, dash))}\n`);
+  return splice(text, offset, offset, `${formatBlockItem(entry, text.slice(offset, dash))}\n`);
 }
 
 /** The names of the steps, faults and settings that are switched off. */

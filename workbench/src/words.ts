@@ -25,11 +25,8 @@ export function keyLabel(key: string, owner = ""): string {
   return lookUp("keys", `${owner}.${key}`) ?? lookUp("keys", key) ?? key.replaceAll("_", " ");
 }
 
-/** The label of a keyword. A row under its `name` wins, because one id may serve two lists: `slow`. */
-export function optionLabel(word: string, name = word): string {
-  const label =
-    lookUp("options", name) ?? lookUp("options", word) ?? lookUp("explained", word) ?? lookUp("names", word);
-  return label ?? name.replace(/[-_]/g, " ");
+export function optionLabel(word: string): string {
+  return lookUp("options", word) ?? lookUp("explained", word) ?? lookUp("names", word) ?? word.replace(/[-_]/g, " ");
 }
 
 /** How the language of the page writes days and units. */

@@ -7,7 +7,6 @@ from ipchain.report.data.run import RunData
 from ipchain.report.document.blocks import Block, DescriptionList, Paragraph, SectionFinding
 from ipchain.report.page.governance import BUILT_IN_GOVERNANCE_MODELS
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.scenario.reading.translation import respell_override
 
 
 def build_blocks(run: RunData, say: SectionLocalizer) -> Iterator[Block]:
@@ -76,4 +75,4 @@ def _list_facts(run: RunData, say: SectionLocalizer) -> Iterator[tuple[str, str]
         allowed = say.length(live.late_allowed_us)
         yield say("page.fact-late"), say("page.too-late" if live.was_late else "page.late", late=late, allowed=allowed)
     if head.overrides:
-        yield say("page.fact-overrides"), " · ".join(map(respell_override, head.overrides))
+        yield say("page.fact-overrides"), " · ".join(head.overrides)

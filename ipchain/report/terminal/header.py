@@ -16,7 +16,6 @@ from ipchain.report.terminal.checks import choose_verdict_tone
 from ipchain.report.terminal.common_lines import flatten_title
 from ipchain.report.terminal.printable import PrintableRun
 from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.sentence import Count, Section, Sentence, translate
 
 _say: Final = Section("run-view")
@@ -107,4 +106,4 @@ def _list_further_settings(summary: Summary) -> Iterator[str]:
         yield from (_say("governance", model=model) for model in models if model != _USUAL_GOVERNANCE)
     if summary.strict:
         yield "--strict"
-    yield from map(respell_override, summary.made_from.overrides)
+    yield from summary.made_from.overrides

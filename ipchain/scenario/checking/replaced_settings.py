@@ -3,7 +3,6 @@
 from collections.abc import Collection, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from ipchain.foundation.vocabulary import to_name
 from ipchain.problems import FOREIGN_SETTING_CODE, IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Source, truncate
 from ipchain.scenario.reading.abbreviations import find_child_shape
 from ipchain.scenario.reading.binding import TRIAL_AXIS, KeyGroup
@@ -119,9 +118,7 @@ def _report_unused_setting(setting: DroppedValue, report: ProblemReport, *, is_f
         message = f"'{format_path(setting.path)}' is dropped: no variant's {model_key} has such a setting"
         report.add(FOREIGN_SETTING_CODE, setting.position, message)
     else:
-        message = (
-            f"no cell has '{to_name(key, name)}': every variant of '{key}' takes the place of all that is written here"
-        )
+        message = f"no cell has '{name}': every variant of '{key}' takes the place of all that is written here"
         report.add("W617", setting.position, message, "", f"Write it in the variants of '{key}' too.")
 
 

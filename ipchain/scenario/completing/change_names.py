@@ -8,7 +8,6 @@ from functools import partial
 from typing import Final, TypeVar
 
 from ipchain.foundation.names import OfficeId
-from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.changes import CounterfactualChange, is_awaited
 from ipchain.scenario.completing.assumption_names import assumed_clause, state_fact
 from ipchain.scenario.completing.captions import describe_motion
@@ -18,9 +17,8 @@ from ipchain.scenario.data.office_law import find_fact_parser
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.reading.named_rules import NAMED_RULES
-from ipchain.scenario.reading.translation import respell_override, translate_event_path
-from ipchain.scenario.sections.faults import FAULT, Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
-from ipchain.scenario.sections.steps import STEP, Assign, Jump, License, Pledge, Propose, Recognise, Step, Vote
+from ipchain.scenario.sections.faults import Broker, Fault, KeyFault, Partition, RelayFault, TargetRole
+from ipchain.scenario.sections.steps import Assign, Jump, License, Pledge, Propose, Recognise, Step, Vote
 from ipchain.sentences.clauses import format_date, join_with_and
 from ipchain.sentences.sentence import Section, Sentence
 
@@ -102,27 +100,7 @@ def _describe_key_change(
         return _say(f"{key}-{state}", what=events)
     if change.value and key in _say:
         return _say(key, what=events, value=_format_if_date(change.value))
-    path = ".".join(_name_event_keys(event, change.key.split(".")))
-    return _say("with-key" if change.value else "without-key", what=events, key=path, value=change.value)
-
-
-def respell_change(text: str, scenario: Scenario) -> str:
-    """Write a valid change under `but_for` with names. The id of its step or fault stays."""
-    path, equals_sign, value = (part.strip() for part in text.partition("="))
-    keys = path.split(".")
-    all_events: tuple[Step | Fault, ...] = (*scenario.steps, *scenario.faults)
-    events = {event.id: event for event in all_events}
-    if keys[0] in {"steps", "faults"} and len(keys) > 2 and keys[1] in events:
-        keys = keys[1:]
-    if keys[0] not in events or len(keys) == 1:
-        return respell_override(text) if equals_sign else text
-    return ".".join((keys[0], *_name_event_keys(events[keys[0]], keys[1:]))) + equals_sign + value
-
-
-def _name_event_keys(event: Step | Fault, keys: Sequence[str]) -> list[str]:
-    """Return the names of the keys of a path in a step or fault. The path need not begin with the event's verb."""
-    shape, verb = (STEP, event.verb) if isinstance(event, Step) else (FAULT, event.kind)
-    return translate_event_path(keys, shape, verb, to_name)
+    return _say("with-key" if change.value else "without-key", what=events, key=change.key, value=change.value)
 
 
 def _format_if_date(value: str) -> str:
@@ -177,8 +155,7 @@ def _describe_setting_change(change: CounterfactualChange) -> Sentence:
         return _say(specific_key)
     if f"set-{setting}" in _say:
         return _say(f"set-{setting}", value=change.value)
-    path, _, value = respell_override(f"{change.key}={change.value}").partition("=")
-    return _say("setting", key=path, value=value)
+    return _say("setting", key=change.key, value=change.value)
 
 
 def describe_event(name: str, scenario: Scenario, names: RunNames) -> Sentence:

@@ -8,7 +8,6 @@ from collections.abc import Mapping
 from typing import Final, assert_never
 
 from ipchain.foundation.suggestions import format_short_list
-from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.reading.binding import (
     Key,
     KeyGroup,
@@ -46,14 +45,14 @@ _EXAMPLES: Final[Mapping[ScalarName, str]] = {
 """For the kinds of scalar whose description has no example, or one that would mislead."""
 
 
-def describe_key(key: Key, scope: str) -> list[str]:
+def describe_key(key: Key) -> list[str]:
     """Describe a key of the group named `scope`: its example and meaning, and then what else it accepts."""
-    return [f"'{format_key_example(key, scope)}': {key.meaning}.", *describe_options(key, scope)]
+    return [f"'{format_key_example(key)}': {key.meaning}.", *describe_options(key)]
 
 
-def format_key_example(key: Key, scope: str) -> str:
+def format_key_example(key: Key) -> str:
     """Format a key with an example value."""
-    return f"{to_name(scope, key.name)}: {key.example or format_example(key.shape)}"
+    return f"{key.name}: {key.example or format_example(key.shape)}"
 
 
 def format_example(shape: Shape) -> str:
@@ -63,7 +62,7 @@ def format_example(shape: Shape) -> str:
             example = _EXAMPLE_IN_DESCRIPTION.search(SCALARS[kind].description)
             return _EXAMPLES.get(kind, example[1] if example else kind.upper())
         case OneOf():
-            return to_name(shape.noun, next(iter(shape.keywords)))
+            return next(iter(shape.keywords))
         case ListOf():
             return f"[{', '.join([format_example(shape.item_shape)] * max(1, shape.min_length))}]"
         case RangeOf():
@@ -73,16 +72,16 @@ def format_example(shape: Shape) -> str:
         case ShapeByYamlForm():
             return format_example(_get_simplest_form(shape))
         case KeyGroup():
-            return f"{{{', '.join(format_key_example(key, shape.name) for key in _list_example_keys(shape))}}}"
+            return f"{{{', '.join(format_key_example(key) for key in _list_example_keys(shape))}}}"
         case TaggedGroup() | Variants():
             return "{...}"
         case _:
             assert_never(shape)
 
 
-def describe_options(key: Key, scope: str) -> list[str]:
+def describe_options(key: Key) -> list[str]:
     """Describe what the example of a key leaves out."""
-    return describe_shape_options(key.shape, to_name(scope, key.name))
+    return describe_shape_options(key.shape, key.name)
 
 
 def describe_shape_options(shape: Shape, label: str) -> list[str]:
@@ -91,7 +90,7 @@ def describe_shape_options(shape: Shape, label: str) -> list[str]:
         case ShapeByYamlForm():
             return describe_shape_options(_get_simplest_form(shape), label)
         case OneOf():
-            names = [to_name(shape.noun, keyword) for keyword in shape.keywords]
+            names = list(shape.keywords)
             word_list = format_short_list(names, _MAX_LISTED_WORDS)
             sentences = [f"'{label}' is one of {word_list}."]
             if not word_list.endswith(names[-1]):
@@ -99,8 +98,8 @@ def describe_shape_options(shape: Shape, label: str) -> list[str]:
             return sentences
         case KeyGroup():
             example_keys = _list_example_keys(shape)
-            sentences = [sentence for key in example_keys for sentence in describe_options(key, shape.name)]
-            if other_names := [to_name(shape.name, key.name) for key in shape.fields if key not in example_keys]:
+            sentences = [sentence for key in example_keys for sentence in describe_options(key)]
+            if other_names := [key.name for key in shape.fields if key not in example_keys]:
                 sentences.append(f"'{label}' also takes {', '.join(other_names)}.")
             return sentences
         case _:

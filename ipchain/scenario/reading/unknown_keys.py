@@ -7,7 +7,7 @@ from collections.abc import Collection, Sequence
 from typing import Final
 
 from ipchain.foundation.suggestions import find_nearest_word, list_meanings, list_related_keywords
-from ipchain.foundation.vocabulary import to_id, to_name
+from ipchain.foundation.vocabulary import to_id
 from ipchain.problems import InvalidValue, truncate
 from ipchain.scenario.reading.binding import Key, KeyGroup, Scalar, TaggedGroup, has_subkey
 from ipchain.scenario.reading.key_examples import describe_key
@@ -32,17 +32,17 @@ def list_keys(group: Group) -> Sequence[Key]:
 def advise_on_unknown_key(entry: Entry, group: Group, written_keys: Collection[str], parent: Group | None) -> list[str]:
     """Describe the keys that the entry may mean. `written_keys` stand beside it, and `parent` contains its group."""
     word = entry.key.text
-    keys_by_id = {key.name: key for key in list_keys(group)}
-    if meanings := list_meanings(word, keys_by_id):
-        return [sentence for key_id in meanings for sentence in _describe_choice(entry, keys_by_id[key_id], group)]
+    keys_by_name = {key.name: key for key in list_keys(group)}
+    if meanings := list_meanings(word, keys_by_name):
+        return [sentence for name in meanings for sentence in _describe_choice(entry, keys_by_name[name])]
 
-    if key_id := find_nearest_word(word, keys_by_id, group.name):
-        if remedy := find_list_remedy(group.name, key_id, entry.value):
+    if name := find_nearest_word(word, keys_by_name, group.name):
+        if remedy := find_list_remedy(group.name, name, entry.value):
             return [remedy]
-        guess = [] if key_id in written_keys else describe_key(keys_by_id[key_id], group.name)
-        return [*guess, *_describe_holders(word, list_keys(group), group)]
+        guess = [] if name in written_keys else describe_key(keys_by_name[name])
+        return [*guess, *_describe_holders(word, list_keys(group))]
 
-    if advice := _describe_holders(word, [key for key in keys_by_id.values() if key.name in written_keys], group):
+    if advice := _describe_holders(word, [key for key in keys_by_name.values() if key.name in written_keys]):
         return advice
     if _lacks_required_key(group, written_keys) or len(word) < _MIN_LENGTH_FOR_OTHER_GROUPS:
         parent = None
@@ -50,16 +50,16 @@ def advise_on_unknown_key(entry: Entry, group: Group, written_keys: Collection[s
         return _describe_outer_key(word, parent)
 
     # A key that exists as it is written comes before a guess at a key of the parent.
-    free_keys = [key for key in keys_by_id.values() if key.name not in written_keys]
-    if advice := _describe_holders(word, free_keys, group):
+    free_keys = [key for key in keys_by_name.values() if key.name not in written_keys]
+    if advice := _describe_holders(word, free_keys):
         return advice
     if parent is None:
-        return _describe_related_keys(entry, free_keys, group)
+        return _describe_related_keys(entry, free_keys)
 
     in_siblings = _describe_holders(word, list_keys(parent), parent)
     outer_guess = _describe_outer_key(word, parent)
     if not outer_guess:
-        return _describe_related_keys(entry, free_keys, group) or in_siblings
+        return _describe_related_keys(entry, free_keys) or in_siblings
     if isinstance(parent, TaggedGroup):  # a sibling would be another kind of step, fault or check
         return [*outer_guess, *in_siblings]
     return in_siblings or outer_guess
@@ -70,12 +70,12 @@ def _lacks_required_key(group: Group, written_keys: Collection[str]) -> bool:
     return any(key.is_required and key.name not in written_keys for key in list_keys(group))
 
 
-def _describe_choice(entry: Entry, key: Key, group: Group) -> list[str]:
+def _describe_choice(entry: Entry, key: Key) -> list[str]:
     """Describe one meaning of an ambiguous key, with the entry's value if it fits."""
     text = entry.value.text if isinstance(entry.value, ScalarNode) else ""
     if isinstance(key.shape, Scalar) and not isinstance(SCALARS[key.shape.kind].read(text), InvalidValue):
-        return [f"'{to_name(group.name, key.name)}: {truncate(text)}': {key.meaning}."]
-    return describe_key(key, group.name)
+        return [f"'{key.name}: {truncate(text)}': {key.meaning}."]
+    return describe_key(key)
 
 
 def _describe_outer_key(word: str, parent: Group) -> list[str]:
@@ -85,34 +85,33 @@ def _describe_outer_key(word: str, parent: Group) -> list[str]:
     if key is None:
         return []
 
-    name = to_name(parent.name, key.name)
     if isinstance(parent, TaggedGroup) and key in parent.keywords:
-        return [f"Write a separate {parent.name} with '{name}'.", *describe_key(key, parent.name)]
-    return [f"'{name}' belongs one level up.", *describe_key(key, parent.name)]
+        return [f"Write a separate {parent.name} with '{key.name}'.", *describe_key(key)]
+    return [f"'{key.name}' belongs one level up.", *describe_key(key)]
 
 
-def _describe_holders(word: str, keys: Sequence[Key], group: Group) -> list[str]:
+def _describe_holders(word: str, keys: Sequence[Key]) -> list[str]:
     """Describe those of the group's keys that have the word as a subkey. Empty if there are too many."""
     holders = [key for key in keys if has_subkey(key, word)]
     if len(holders) > _MAX_DESCRIBED_KEYS:
         return []
     sentences = []
     for key in holders:
-        sentences.append(f"'{word}' is a key of '{to_name(group.name, key.name)}'.")
-        sentences += describe_key(key, group.name)
+        sentences.append(f"'{word}' is a key of '{key.name}'.")
+        sentences += describe_key(key)
     return sentences
 
 
-def _describe_related_keys(entry: Entry, keys: Sequence[Key], group: Group) -> list[str]:
+def _describe_related_keys(entry: Entry, keys: Sequence[Key]) -> list[str]:
     """Describe the keys that share a part with the entry's key, or else with its value: `safety: violated`."""
-    keys_by_id = {key.name: key for key in keys}
-    related_ids = list_related_keywords(entry.key.text, keys_by_id, group.name)
-    if not related_ids and isinstance(entry.value, ScalarNode):
-        related_ids = list_related_keywords(entry.value.text, keys_by_id, group.name)
-    if not related_ids:
+    keys_by_name = {key.name: key for key in keys}
+    related_names = list_related_keywords(entry.key.text, keys_by_name)
+    if not related_names and isinstance(entry.value, ScalarNode):
+        related_names = list_related_keywords(entry.value.text, keys_by_name)
+    if not related_names:
         return []
 
-    sentences = [f"Related: {', '.join(to_name(group.name, key_id) for key_id in related_ids)}."]
-    for key_id in related_ids[:_MAX_DESCRIBED_KEYS]:
-        sentences += describe_key(keys_by_id[key_id], group.name)
+    sentences = [f"Related: {', '.join(related_names)}."]
+    for name in related_names[:_MAX_DESCRIBED_KEYS]:
+        sentences += describe_key(keys_by_name[name])
     return sentences

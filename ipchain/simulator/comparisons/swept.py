@@ -14,7 +14,6 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.foundation.vocabulary import to_name
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.binding import TRIAL_AXIS
 from ipchain.scenario.reading.corrections import apply_corrections
@@ -238,12 +237,12 @@ def find_written_settings(scenario: Scenario) -> dict[str, str]:
     for path in (*section_paths, *varied_paths):
         ids, _ = translate_path(path)
         spellings |= {".".join(ids[:length]): ".".join(path[:length]) for length in range(1, len(path) + 1)}
-    return {path: spelling for path, spelling in spellings.items() if spelling != translate_setting(path, to_name)}
+    return {path: spelling for path, spelling in spellings.items() if spelling != path}
 
 
 def name_setting(path: str, written_settings: Mapping[str, str]) -> str:
     """Spell a path as the file does, or else by its usual name."""
-    return written_settings.get(path) or translate_setting(path, to_name)
+    return written_settings.get(path, path)
 
 
 def label_setting(path: str, written_settings: Mapping[str, str], varied_paths: Iterable[str]) -> str:

@@ -285,10 +285,10 @@ class Refoundings:
             self._world.record(now, replace(refounding, office=code))
 
         for host in self._hosts.values():
-            same_ledger = {code for code, other in self._hosts.items() if other.refounding_step == host.refounding_step}
+            peers = {code for code, other in self._hosts.items() if other.refounding_step == host.refounding_step}
             host.connect(
                 {
-                    code: (self._receivers if code in same_ledger else self._unreachable_receivers)[code]
+                    code: (self._receivers if code in peers else self._unreachable_receivers)[code]
                     for code in self._hosts
                 }
             )

@@ -20,7 +20,6 @@ from ipchain.errors import UsageError
 from ipchain.foundation.names import DAY, SECOND
 from ipchain.scenario.checking.single_seed import list_seed_arguments
 from ipchain.scenario.files import find_shipped_folder
-from ipchain.scenario.reading.translation import respell_override
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import read_tree
 from ipchain.sentences.amounts import translate_units
@@ -182,7 +181,7 @@ class FindingRuns(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True)
         """Format the command for these runs. It ignores `cases`, `each` and `vary`, so expand them first."""
         arguments = ["ipchain", "run", self.run]
         for override in self.overrides:
-            arguments += ("--set", respell_override(override))
+            arguments += ("--set", override)
         for axis, variant in self.where.items():
             arguments += ("--where", f"{axis}={variant}")
         if self.seeds:

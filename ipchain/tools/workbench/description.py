@@ -10,7 +10,6 @@ from typing import Final, assert_never, get_args
 import msgspec
 from msgspec.structs import replace
 
-from ipchain.foundation.vocabulary import to_name
 from ipchain.report.measures import Topic, get_topic_label
 from ipchain.rights.register_files.records import DATA_SUFFIXES
 from ipchain.scenario.checking.references import VERBS_OF_NAMED_STEP
@@ -121,7 +120,6 @@ def _describe_keys(scope: str, keys: Iterable[Key]) -> list[Json]:
     return [
         {
             "key": key.name,
-            "name": to_name(scope, key.name),
             "meaning": _translate_meaning(key),
             "required": key.is_required,
             "default": key.default,
@@ -146,8 +144,7 @@ def _describe_shape(shape: Shape) -> Json:
             example = SCALARS[shape.kind].description.partition("such as ")[2].partition(" or ")[0]
             return {"is": "scalar", "kind": shape.kind, "example": example}
         case OneOf():
-            words = list(shape.keywords)
-            return {"is": "word", "words": words, "names": [to_name(shape.noun, word) for word in words]}
+            return {"is": "word", "words": list(shape.keywords)}
         case ListOf():
             return {"is": "list", "of": _describe_shape(shape.item_shape), "least": shape.min_length}
         case RangeOf():

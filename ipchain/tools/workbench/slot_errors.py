@@ -10,7 +10,6 @@ from typing import Final
 
 from msgspec import Struct
 
-from ipchain.foundation.vocabulary import TERMS
 from ipchain.problems import Problem
 from ipchain.scenario.describing.error_pages import load_error_pages
 from ipchain.sentences.catalogue import Language, find_template, get_template
@@ -62,11 +61,7 @@ def build_slot_error(problem: Problem, file: str) -> SlotError:
 
 
 def _list_quoted_keys(message: str) -> tuple[str, ...]:
-    """List the ids that the quoted keys may stand for. The page knows the scope, and picks those of its row."""
-    ids = []
-    for key in _QUOTED_KEY.findall(message):
-        ids += [key, *(term.id for term in TERMS if term.name == key != term.id)]
-    return tuple(dict.fromkeys(ids))
+    return tuple(dict.fromkeys(_QUOTED_KEY.findall(message)))
 
 
 def build_error_without_slot(message: str) -> SlotError:
@@ -117,12 +112,7 @@ def _replace_keys_by_labels(message: str, language: Language) -> str:
 
 
 def _find_label(key: str, language: Language) -> str | None:
-    """Find the label of a key that a message quotes. Messages quote names, while the labels are listed by id."""
-    rows = [key]
-    for term in TERMS:
-        if term.name == key:
-            rows += [f"{term.scope}.{term.id}", term.id]
-    labels = (find_template(language, section, row) for row in rows for section in ("word-slot", "workbench-names"))
+    labels = (find_template(language, section, key) for section in ("word-slot", "workbench-names"))
     return next(filter(None, labels), None)
 
 

@@ -7,7 +7,7 @@ their scopes, so that the page needs no table of its own.
 from collections.abc import Collection, Mapping, Sequence
 from typing import Final, assert_never
 
-from ipchain.foundation.vocabulary import TERMS, to_name
+from ipchain.foundation.vocabulary import list_spellings
 from ipchain.scenario.reading.abbreviations import find_main_key
 from ipchain.scenario.reading.binding import (
     Key,
@@ -87,13 +87,8 @@ def _describe_spellings(shape: Scalar | OneOf) -> Json:
     return spellings
 
 
-def _describe_terms(scope: str, ids: Collection[str], twin_names: Mapping[str, list[str]] | None = None) -> Json:
-    """List each of these words that has other spellings as its id, its name, and whatever else is accepted."""
-    terms: dict[str, list[str]] = {}
-    for term in TERMS:
-        if term.scope == scope and term.id in ids:
-            terms.setdefault(term.id, [term.id, to_name(scope, term.id)]).extend(term.synonyms)
-    for key, names in (twin_names or {}).items():
-        if names:
-            terms.setdefault(key, [key, key]).extend(names)
-    return {"terms": list(terms.values())} if terms else {}
+def _describe_terms(scope: str, names: Collection[str], twin_names: Mapping[str, list[str]] | None = None) -> Json:
+    """List each of these words that has other spellings: its name, then whatever else is accepted."""
+    terms = ([*list_spellings(scope, name), *(twin_names or {}).get(name, ())] for name in names)
+    terms_with_synonyms = [term for term in terms if len(term) > 1]
+    return {"terms": terms_with_synonyms} if terms_with_synonyms else {}

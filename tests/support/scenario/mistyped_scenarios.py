@@ -4,7 +4,6 @@ import random
 import re
 
 from ipchain.foundation.suggestions import SYNONYMS
-from ipchain.foundation.vocabulary import to_name
 
 FLOW = """\
 ipchain: 1
@@ -135,7 +134,7 @@ def mistype(text, rng):
 
 
 def use_synonym(text, rng):
-    pairs = [(to_name("metric", meant), word) for word, meanings in SYNONYMS.items() for meant in meanings]
+    pairs = [(meant, word) for word, meanings in SYNONYMS.items() for meant in meanings]
     return substitute(text, [(rf"(?<![\w-]){meant}(?![\w-])", word) for meant, word in pairs if meant in text], rng)
 
 

@@ -31,7 +31,6 @@ from ipchain.report.terminal.common_lines import (
     format_reproduce_line,
     format_verdict_line,
 )
-from ipchain.scenario.reading.translation import respell_override
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.sentence import Section
 
@@ -74,7 +73,7 @@ def _format_header(view: ComparisonView, *, verbose: int) -> Iterator[Block]:
         fields.append(say("comparison-view.further-seeds", count=summary.runs))
     if summary.warm_up.max_us:
         fields.append(say("comparison-view.warm-up", length=summary.warm_up.max_us))
-    fields += map(respell_override, origin.overrides)
+    fields += origin.overrides
     if not verbose:
         fields.append(say("comparison-view.more"))
     yield HangingLine("", StyledText(" · ".join(fields), "faint"))

@@ -6,7 +6,6 @@ from typing import Final
 
 from msgspec import UNSET
 
-from ipchain.foundation.vocabulary import to_name
 from ipchain.sentences.amounts import Amount, Unit, format_truncated_number
 from ipchain.sentences.sentence import Count, Sentence
 from ipchain.tools.advice.model import Advice, Close, Result, Row
@@ -240,7 +239,7 @@ def describe_chosen_settings(advice: Advice) -> Iterator[Sentence]:
 
     chosen = advice.register.chosen_row
     if chosen and chosen.settings:
-        timers = tuple(f"{to_name('consensus', key)} {value}" for key, value in chosen.settings.items())
+        timers = tuple(f"{key} {value}" for key, value in chosen.settings.items())
         yield advice_sentence("note-settings", settings=timers)
 
 
@@ -249,7 +248,7 @@ def describe_timeouts(advice: Advice) -> Iterator[Sentence]:
     for row in advice.register.rows:
         if not row.timeouts:
             continue
-        timeouts = tuple(f"{to_name('consensus', key)} {value}" for key, value in row.timeouts.items())
+        timeouts = tuple(f"{key} {value}" for key, value in row.timeouts.items())
         name = describe_candidate(row.name)
         if row.also_tried:
             remedies = tuple(advice_sentence(f"remedy-{remedy}") for remedy in row.also_tried)
