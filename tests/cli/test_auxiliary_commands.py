@@ -172,7 +172,7 @@ def test_list_shows_every_word_with_its_meaning(what, some, tmp_path):
     rows = dict(line.split(maxsplit=1) for line in said.out.splitlines())
     assert set(some) <= set(rows)
     entries = json.loads(ipchain("list", what, "--json", cwd=tmp_path).out)
-    assert [(entry["term"], entry["meaning"]) for entry in entries] == list(rows.items())
+    assert [(entry["name"], entry["meaning"]) for entry in entries] == list(rows.items())
 
 
 def test_list_says_which_languages_have_no_reports(tmp_path):

@@ -26,7 +26,7 @@ def test_examples_are_grouped_by_subject_within_the_width(width, tmp_path):
     examples = read_list("examples", tmp_path)
     assert {example["name"] for example in examples} == {name for name, _ in list_shipped_scenarios(with_large=True)}
     for example in examples:
-        assert f"{example['term']} {example['meaning']}" in groups[example["subject"].replace("-", " ").capitalize()]
+        assert f"{example['name']} {example['meaning']}" in groups[example["subject"].replace("-", " ").capitalize()]
     assert "rights/cable-cut Who owns" in groups["Start here"]
 
 

@@ -211,5 +211,5 @@ def test_equal_constitutions_are_equal_values():
 
 
 def test_a_quorum_above_the_whole_is_reported_as_a_quorum():
-    with pytest.raises(QuotaOutOfRange, match="the quorum 'present' is 3/2"):
+    with pytest.raises(QuotaOutOfRange, match="the participation quorum is 3/2"):
         Rule(participation_quorum=F(3, 2))

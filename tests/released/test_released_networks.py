@@ -131,7 +131,11 @@ def test_the_defaults_that_a_consortium_file_leaves_out_are_as_in_the_releases()
     consensus = load("cable-cut", overrides=("consensus=raft",)).consensus
     raft = consensus.settings
 
-    assert (consensus.relay_window_us, consensus.relay_to, consensus.relay_again_us) == (50 * MILLISECOND, "all", None)
+    assert (consensus.relay_window_us, consensus.relay_to, consensus.resend_timeout_us) == (
+        50 * MILLISECOND,
+        "all",
+        None,
+    )
     assert (raft.commit_notice, raft.leader_returns, raft.first_leader) == (True, False, None)
     assert (raft.max_append_bytes, raft.max_in_flight_entries, raft.kept_entries) == (192 * KIB, 256, 1000)
     assert PbftSettings().rotate_after is None

@@ -74,7 +74,7 @@ def test_the_defaults_in_the_table_are_those_of_the_models():
     told = {field.name: field.default for field in CONSENSUS.fields}
     assert told["block_interval"] == format_duration(raft.block_interval_us) == format_duration(pbft.block_interval_us)
     assert told["block_size"] == str(raft.block_size) == str(pbft.block_size)
-    assert told["heartbeat"] == format_duration(raft.heartbeat_interval_us)
+    assert told["heartbeat_interval"] == format_duration(raft.heartbeat_interval_us)
     assert told["election_timeout"] == f"[{', '.join(map(format_duration, raft.election_timeout_us))}]"
     assert (told["pre_vote"], told["check_quorum"]) == ("yes", "yes")
     assert raft.pre_vote

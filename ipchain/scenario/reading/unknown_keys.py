@@ -56,7 +56,7 @@ def advise_on_unknown_key(entry: Entry, group: Group, written_keys: Collection[s
     if parent is None:
         return _describe_related_keys(entry, free_keys)
 
-    in_siblings = _describe_holders(word, list_keys(parent), parent)
+    in_siblings = _describe_holders(word, list_keys(parent))
     outer_guess = _describe_outer_key(word, parent)
     if not outer_guess:
         return _describe_related_keys(entry, free_keys) or in_siblings
