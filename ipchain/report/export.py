@@ -1,6 +1,5 @@
 """Builds the files of an export: tables as CSV, JSON Lines or Parquet, or registers as WIPO ST.96 XML."""
 
-import re
 from collections.abc import Iterable, Sequence
 from datetime import date
 from pathlib import Path
@@ -39,27 +38,17 @@ class ExportFile(NamedTuple):
         old_content = path.read_bytes()
         if not self.name.endswith(".csv"):
             return self.content == old_content
-        old_lines = _remove_optional_quotes(old_content).splitlines()
-        new_lines = _remove_optional_quotes(self.content).splitlines()
+        old_lines = old_content.splitlines()
+        new_lines = self.content.splitlines()
         if len(old_lines) != len(new_lines):
             return False
         return all(new == old or new.startswith(old + b",") for old, new in zip(old_lines, new_lines, strict=True))
 
     def is_stored_at(self, path: Path) -> bool:
-        """Return whether `path` already has this CSV table, apart from quoting. Rewriting it might break a checksum."""
+        """Return whether `path` already has this CSV table."""
         if not (self.name.endswith(".csv") and path.is_file()) or path.is_symlink():
             return False
-        return _remove_optional_quotes(path.read_bytes()) == _remove_optional_quotes(self.content)
-
-
-def _remove_optional_quotes(content: bytes) -> bytes:
-    """Unquote the cells that RFC 4180 allows bare. Releases up to 0.5.0 did not quote for semicolons and tabs."""
-
-    def unquote(cell: re.Match[bytes]) -> bytes:
-        text = cell[0][1:-1]
-        return cell[0] if re.search(rb'[",\r\n]', text) else text
-
-    return re.sub(rb'(?:"[^"]*")+', unquote, content)
+        return path.read_bytes() == self.content
 
 
 class Export(NamedTuple):

@@ -24,8 +24,8 @@ class LedgerRun(Struct, frozen=True, kw_only=True):
     governance: str
     verdict: Annotated[str, Meta(description="over the checks that this ledger judges alone")]
     trace_sha256: str
-    metrics: Annotated[tuple[Measured, ...], Meta(description="as in its own summary; empty in older runs")] = ()
-    requests: Annotated[RequestCounts | None, Meta(description="null before version 0.5.0")] = None
+    metrics: Annotated[tuple[Measured, ...], Meta(description="as in its own summary")] = ()
+    requests: RequestCounts | None = None
 
 
 class LayerPassed(Struct, frozen=True, kw_only=True):

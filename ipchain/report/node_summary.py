@@ -40,8 +40,8 @@ class NodeResult(Struct, frozen=True, kw_only=True):
     blocks_behind: Annotated[int, Meta(description="compared with the longest honest copy")]
     differs: Annotated[bool, Meta(description="an honest copy has another block at one of its heights")]
     is_byzantine: bool
-    branch: Annotated[int, Meta(description="of an honest copy after a fork, from 1; else 0; since version 0.7.0")] = 0
-    unstored_blocks: Annotated[int, Meta(description="of its height, those only in memory; since version 0.7.0")] = 0
+    branch: Annotated[int, Meta(description="of an honest copy after a fork, from 1; else 0")] = 0
+    unstored_blocks: Annotated[int, Meta(description="of its height, those only in memory")] = 0
 
 
 def summarise_nodes(run: RunFacts) -> tuple[NodeResult, ...]:

@@ -22,7 +22,7 @@ LOWER_BOUNDS_COLUMN: Final = Column(
 
 
 def list_request_values(counts: RequestCounts | None) -> tuple[int | None, ...]:
-    """List the values of `REQUEST_COLUMNS`. A run that was stored before version 0.5.0 has none."""
+    """List the values of `REQUEST_COLUMNS`. A stored run may lack them."""
     if counts is None:
         return (None,) * len(REQUEST_COLUMNS)
     return counts.offered, counts.committed, counts.refused, counts.pending, counts.lost

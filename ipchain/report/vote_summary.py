@@ -31,7 +31,7 @@ class LedgerVotes(Struct, frozen=True, kw_only=True):
     motions: tuple[ProposedMotion, ...]
     generated: Annotated[dict[str, int], Meta(description="the number of generated motions, by outcome")]
     withdrawals: tuple[NoticeData, ...]
-    power: Annotated[tuple[PowerChange, ...], Meta(description="where the run changed it; since version 0.7.0")] = ()
+    power: Annotated[tuple[PowerChange, ...], Meta(description="where the run changed it")] = ()
 
 
 def summarise_votes(run: RunFacts) -> Iterator[LedgerVotes]:

@@ -18,7 +18,7 @@ from ipchain.report.data.ledgers import collect_ledgers_data
 from ipchain.report.data.moments import MAX_SCENES
 from ipchain.report.data.picture import OfficeLocation
 from ipchain.report.data.run import FILE, RunData, collect_run_data
-from ipchain.report.data.stored import backfill_run_data
+from ipchain.report.migration.page_data import backfill_run_data
 from ipchain.report.page import frame, picture
 from ipchain.report.page.alone import render_standalone_picture
 from ipchain.report.page.render import render_run_page

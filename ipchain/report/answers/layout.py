@@ -1,6 +1,6 @@
 """Arranges an answer in the order that all report formats share: a failure, then each question with its explanation.
 
-A run stored by a release before 0.3.0 has no questions. Its sentences take the place of the failure.
+If a stored run has no questions, its sentences take the place of the failure.
 """
 
 from collections.abc import Container, Iterable

@@ -121,18 +121,16 @@ class ComparisonPageData(Struct, frozen=True, kw_only=True):
     failed_runs: tuple[FailedRun, ...] = field(name="broken")
     command: str
     plots: tuple[PlotSpec, ...] = ()
-    focus: Annotated[Focus | None, Meta(description="null before version 0.5.0, which lacks the next fields too")] = (
-        None
-    )
+    focus: Focus | None = None
     curves: Annotated[dict[str, CellCurves], Meta(description="by cell; only lines have slots and distribution")] = {}
     fault_captions: dict[str, LocalizedText] = {}
     protocols: Annotated[dict[str, ProtocolFacts], Meta(description="by cell, for those with a single ledger")] = {}
     sweep_plot: Annotated[PlotSpec | None, Meta(description="the main metric against a numeric setting")] = None
-    facts: Annotated[tuple[ComparisonFact, ...], Meta(description="empty before version 0.6.0")] = ()
+    facts: tuple[ComparisonFact, ...] = ()
     violations: Annotated[
         dict[str, dict[str, ExampleObservation]], Meta(description="like 'examples', for violations that were expected")
     ] = {}
-    office_count: Annotated[int, Meta(description="0 if it varies, and before version 0.6.0")] = 0
+    office_count: Annotated[int, Meta(description="0 if it varies")] = 0
 
 
 def gather_comparison(

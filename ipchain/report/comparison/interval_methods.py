@@ -39,8 +39,7 @@ def list_reported_estimates(
 
 
 def _collect_methods(estimates: Iterable[IntervalEstimate]) -> set[str]:
-    # Files before 0.5.0 name no method, and have only bootstrap intervals.
-    return {estimate.interval_method or BOOTSTRAP for estimate in estimates if estimate.low is not None}
+    return {estimate.interval_method for estimate in estimates if estimate.low is not None}
 
 
 def name_interval_methods(methods: set[str], confidence: Fraction, resamples: int) -> str:

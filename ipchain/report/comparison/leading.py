@@ -38,7 +38,7 @@ def choose_leading_estimator(metric: str, stat: str, run_counts: Iterable[int], 
 
 def get_leading_estimate(metric: MetricSummary, estimate: MetricInCell) -> IntervalEstimate:
     """Return the estimate that stands for this cell, with its interval."""
-    if metric.leading_estimator == "median" and estimate.median_estimate is not None:
+    if metric.leading_estimator == "median":
         return estimate.median_estimate
     return estimate.mean
 
@@ -103,8 +103,7 @@ def get_second_value(metric: MetricSummary, estimate: MetricInCell) -> Number | 
     """Return the value of the estimator that does not lead."""
     if metric.leading_estimator == "median":
         return estimate.mean.value
-    # Files before 0.5.0 have only the median by nearest rank.
-    return estimate.median if estimate.median_estimate is None else estimate.median_estimate.value
+    return estimate.median_estimate.value
 
 
 def describe_estimators(columns: Sequence[tuple[str, Estimator]], words: Localizer) -> str:

@@ -79,9 +79,7 @@ class Picture(Struct, frozen=True, kw_only=True):
     opening: Annotated[int, Meta(description="the scene that is shown first")]
     is_calendar: bool
     missing_entries: Annotated[dict[str, int], Meta(description="by office, after a fork")] = field(name="lacks")
-    overlay: Annotated[QuestionOverlay | None, Meta(description="null in older runs")] = field(
-        name="asking", default=None
-    )
+    overlay: QuestionOverlay | None = field(name="asking", default=None)
     ledgers: Annotated[dict[str, tuple[str, ...]], Meta(description="the offices of each, if there are several")] = {}
 
 

@@ -49,7 +49,7 @@ class StepData(Struct, frozen=True, kw_only=True):
     later_outcome: Annotated[LaterOutcome, Meta(description="what became of a pending step; empty: it waits")] = ""
     repeats: Annotated[str, Meta(description="for a step that 'recordal' added: the written step")] = ""
     requested_on: Annotated[date | None, Meta(description="the day of a request for recordal, if earlier")] = None
-    number: Annotated[int, Meta(description="its place in the file, from 1; 0 in older runs")] = 0
+    number: Annotated[int, Meta(description="its place in the file, from 1")] = 0
 
     @property
     def final_outcome(self) -> str:

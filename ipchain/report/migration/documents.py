@@ -196,10 +196,14 @@ class Migration:
             ("cells.*", _rename_protocol),
             ("cells.*.pending_requests", convert_keys(names.rename_metric)),
             ("checks.*", self._convert_compared_check),
+            ("figures.*.cells.*", _add_median_estimate),
+            ("figures.*.cells.*.mean", _add_interval_method),
+            ("figures.*.differences.*.mean", _add_interval_method),
             ("figures.*.name", names.rename_metric),
             ("figures.*.metric", names.rename_metric),
             ("figures.*.stat", names.rename_messages),
             ("made_from.overrides.*", names.rename_override),
+            ("only.*.change.mean", _add_interval_method),
             ("only.*.figure", names.rename_metric),
             ("questions.*", self._convert_question),
             ("written_settings", convert_keys(translate_setting)),
@@ -260,6 +264,16 @@ def _add_recordals(act: JsonObject) -> JsonObject:
     if act.get("recordals") or act["entered_on"] is None:
         return act
     return act | {"recordals": [[act["entered_on"], act["recorded_at"]]]}
+
+
+def _add_interval_method(estimate: JsonObject) -> JsonObject:
+    """Name the method of an interval. Before 0.5.0, there was only one."""
+    return estimate if estimate["low"] is None else {"interval_method": "bca-bootstrap"} | estimate
+
+
+def _add_median_estimate(cell: JsonObject) -> JsonObject:
+    """Estimate the median. Before 0.5.0, there was only the one by nearest rank, without an interval."""
+    return {"median_estimate": {"value": cell["median"], "low": None, "high": None, "no_interval": ""}} | cell
 
 
 def _add_lower_bounds(run: JsonObject) -> JsonObject:

@@ -61,7 +61,7 @@ class CellCurves(Struct, frozen=True, kw_only=True):
 
 
 def pool_curves(runs: Sequence[FinishedRun]) -> CellCurves | None:
-    """Pool the runs of one cell. Return None if none has curves, as before release 0.5.0."""
+    """Pool the runs of one cell. Return None if none has curves."""
     curves = [run.curves for run in runs if run.curves is not None]
     if not curves:
         return None

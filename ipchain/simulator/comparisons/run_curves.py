@@ -37,7 +37,7 @@ class RunCurves(Struct, frozen=True, kw_only=True, omit_defaults=True):
     - `quantiles_us` are the commit latencies at the ranks `list_quantile_ranks(committed_count)`. They cover the same
       requests as the metric, of which `pending_count` were still stuck at the end.
     - `downtime` has the periods that the metric counts; with several ledgers, those of the one that was down longest.
-      `worst_office_downtime_us` is the greatest total of any office; None before release 0.6.0.
+      `worst_office_downtime_us` is the greatest total of any office.
     - `at_crashed_office` counts the measured requests that were due at a crashed office. They are the majority of the
       requests at or above each statistic in `decided_by_crash`.
     """

@@ -25,9 +25,9 @@ from ipchain.problems import ScenarioError
 from ipchain.report.comparison.folder import COMPARISON_PAGE_DATA_FILE
 from ipchain.report.data import ledgers
 from ipchain.report.data.run import FILE
+from ipchain.report.migration.scenarios import find_reader_release, list_legacy_overrides
 from ipchain.report.provenance import Provenance
 from ipchain.report.result_folder import DamagedRun, ResultFolder
-from ipchain.report.run_folder import find_reader_release, list_legacy_overrides
 from ipchain.report.summary import Summary
 from ipchain.scenario.data.parsed_registers import decode_registers
 from ipchain.scenario.files import STORED_RERUN, ScenarioText
