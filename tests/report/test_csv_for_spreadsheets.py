@@ -27,13 +27,12 @@ def test_a_table_in_python_has_both_forms(tmp_path):
     assert Table(OWNERS).to_csv(tmp_path / "a.csv", excel=True).read_bytes() == codecs.BOM_UTF8 + CSV
 
 
-def test_a_released_export_with_fewer_quotes_is_kept_but_an_edited_one_is_in_the_way(tmp_path):
+def test_an_equal_export_is_kept_but_an_edited_one_is_in_the_way(tmp_path):
     file = tmp_path / "owners.csv"
-    released = CSV.replace(b'"Cy;=2+2"', b"Cy;=2+2")
-    file.write_bytes(released)
+    file.write_bytes(CSV)
     build_table_export([OWNERS], "csv").write(tmp_path, force=False)
-    assert file.read_bytes() == released
+    assert file.read_bytes() == CSV
 
-    file.write_bytes(released.replace(b"Cy", b"Di"))
+    file.write_bytes(CSV.replace(b"Cy", b"Di"))
     with pytest.raises(UsageError, match="already exists"):
         build_table_export([OWNERS], "csv").write(tmp_path, force=False)

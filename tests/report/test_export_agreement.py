@@ -1,5 +1,6 @@
 """The table `rights` and the ST.96 export give the same days and recordals as the answers."""
 
+import csv
 from datetime import date
 from typing import NamedTuple
 from xml.etree import ElementTree as ET
@@ -8,6 +9,7 @@ import pytest
 
 import ipchain
 from ipchain.api.export import table
+from ipchain.cli.app import main
 from ipchain.rights.law import build_office_law
 from ipchain.rights.register_files.reading import read_register
 from ipchain.rights.register_files.records import Hints
@@ -15,6 +17,7 @@ from ipchain.rights.register_files.st96 import export_st96
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.report.stored_runs import unpack_stored_runs
 from tests.support.rights.register_round_trip import FORMATS, compare_after_export
 from tests.support.rights.st96_round_trip import round_trip
 
@@ -177,10 +180,20 @@ def test_the_day_of_publication_is_exported(run_and_export, kind, office):
     assert exports.find_texts(office, "PublicationDate") == ["2027-08-04"]
 
 
-def test_a_closed_edition_keeps_no_day_of_a_patents_publication(run_and_export):
-    exports = run_and_export("EP", file("patent", "EP"), act("2027-08-04", "advertise", "EP"), settings="law: 2027-06")
+def export_stored_rights(name, folder):
+    assert main(["export", str(unpack_stored_runs(folder, name) / name), "--out", str(folder / "tables")]) == 0
+    with (folder / "tables/rights.csv").open(encoding="utf-8") as rows:
+        return {row["office"]: row for row in csv.DictReader(rows)}
 
-    assert exports.rows["EP"]["published"] is None
+
+def test_a_closed_edition_keeps_no_day_of_a_patents_publication(tmp_path):
+    assert export_stored_rights("published-2027-06", tmp_path)["EP"]["published"] == ""
+
+
+@pytest.mark.parametrize(("name", "unrecorded"), [("origin-2027-02", ["JP", "US"]), ("wipo-2027-02", ["FR"])])
+def test_only_wipos_recordal_counted_under_an_older_edition(name, unrecorded, tmp_path):
+    rows = export_stored_rights(name, tmp_path)
+    assert sorted(office for office, row in rows.items() if row["unrecorded"] == "yes") == unrecorded
 
 
 def extend(origin, more="", day="2026-07-20"):
@@ -263,18 +276,16 @@ def test_a_sale_that_wipo_recorded_is_recorded_at_the_designated_offices(run_and
 
 
 @pytest.mark.parametrize(
-    ("offices", "steps", "law", "unrecorded"),
+    ("offices", "steps", "unrecorded"),
     [
-        ("IB, FR, JP, US", (sell("IB"),), "2027-07", ["FR"]),
-        ("IB, FR, JP, US", (sell("FR"),), "2027-07", ["JP", "US"]),
-        ("IB, FR, JP, US", (sell("FR"), act("2030-04-02", "record", "IB")), "2027-07", []),
-        ("IB, FR, JP, US", (sell("FR"),), "2027-02", ["JP", "US"]),
-        ("IB, FR, JP, US", (act("2026-07-21", "extend", "FR", ", to: [IB]"), sell("IB")), "2027-02", ["FR"]),
-        ("FR, JP, US", (sell("FR"),), "2027-07", ["JP", "US"]),
+        ("IB, FR, JP, US", (sell("IB"),), ["FR"]),
+        ("IB, FR, JP, US", (sell("FR"),), ["JP", "US"]),
+        ("IB, FR, JP, US", (sell("FR"), act("2030-04-02", "record", "IB")), []),
+        ("FR, JP, US", (sell("FR"),), ["JP", "US"]),
     ],
-    ids=["basic mark", "at the origin", "then at WIPO", "old law, at the origin", "old law, at WIPO", "without WIPO"],
+    ids=["basic mark", "at the origin", "then at WIPO", "without WIPO"],
 )
-def test_only_wipos_recordal_counts_and_only_for_designations(run_and_export, offices, steps, law, unrecorded):
-    exports = run_and_export(offices, file("trade-mark", "FR"), extend("FR"), *steps, settings=f"law: {law}")
+def test_only_wipos_recordal_counts_and_only_for_designations(run_and_export, offices, steps, unrecorded):
+    exports = run_and_export(offices, file("trade-mark", "FR"), extend("FR"), *steps)
 
     assert list_unrecorded(exports) == unrecorded

@@ -67,12 +67,11 @@ def test_only_the_newest_holder_hands_a_batch_on(scope, right, mode):
     assert [tones[step] for step in ("s1", "s5", "s6", "s9", "s10")] == ["done", "doubt", "done", "doubt", "done"]
 
 
-@pytest.mark.parametrize(("law", "outcome", "tone"), [("2027-05", "valid", "done"), ("2027-06", "outdated", "doubt")])
-def test_a_hand_over_on_a_division_outdates_the_certificate_since_2027_06(law, outcome, tone):
-    result = ipchain.run(load([(hand_over("to: Dee"), "issued"), (verify("first"), outcome)], setting=f"law: {law}"))
+def test_a_hand_over_on_a_division_outdates_the_certificate():
+    result = ipchain.run(load([(hand_over("to: Dee"), "issued"), (verify("first"), "outdated")]))
 
     assert result.ok
-    assert [line.tone for line in result.answer.steps if line.step == "s2"] == [tone]
+    assert [line.tone for line in result.answer.steps if line.step == "s2"] == ["doubt"]
 
 
 def test_a_verifier_waits_for_a_hand_over_on_another_division():

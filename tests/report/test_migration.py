@@ -1,13 +1,11 @@
 """The results of earlier releases are read with today's names, and their authors' words stay.
 
-Release 0.8.0 wrote `runs_of_0_8.tar.xz`; each folder has its scenario. The author of `names-1` and `compared` used old
-ids for a step, a fault, a right, a check and the variants, and today's names for checks and plugins.
+The author of the stored runs `names-1` and `compared` used old ids for a step, a fault, a right, a check and the
+variants, and today's names for checks and plugins.
 """
 
 import csv
 import json
-import tarfile
-from pathlib import Path
 
 import pytest
 
@@ -22,14 +20,12 @@ from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_folder import read_run, read_summary
 from ipchain.version import VERSION
 from tests.support.cli.commands import ipchain
+from tests.support.report.stored_runs import unpack_stored_runs
 
 
 @pytest.fixture(scope="module")
 def runs(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("runs")
-    with tarfile.open(Path(__file__).with_name("runs_of_0_8.tar.xz")) as archive:
-        archive.extractall(folder, filter="data")
-    return folder
+    return unpack_stored_runs(tmp_path_factory.mktemp("runs"))
 
 
 def read_files(folder):
@@ -170,7 +166,7 @@ def test_the_commands_read_such_a_folder_and_leave_its_files(runs, name, tmp_pat
 
     for command, *words in commands:
         output = ipchain(command, str(runs / name), *words, cwd=tmp_path)
-        assert output.code == 0, output.all
+        assert output.code == (1 if command == "compare" else 0), output.all  # the plugin's check fails
 
     with (tmp_path / "tables/runs.csv").open(encoding="utf-8") as file:
         columns = next(csv.reader(file))

@@ -1,5 +1,6 @@
 """The picture shows what the trace says, for any number of offices and steps."""
 
+import json
 import re
 import tempfile
 from datetime import date
@@ -106,9 +107,10 @@ def test_a_run_whose_calendar_jumps_is_drawn_on_the_calendar():
 @pytest.mark.broad
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_an_unverified_rule_is_marked_in_the_answer_at_the_bar_and_in_the_cell_that_it_decides(language):
-    data = played("licence-record-matrix", "law=2026-12")
+    facts = {"US": {"licence.effect": ["declaratory", "General knowledge", "2026-11-23", "unverified", ""]}}
+    data = played("licence-record-matrix", f"law='{json.dumps(facts)}'")
     text = render_run_page(data, language).decode()
-    assert 'class="doubt"' in text.partition('class="other-answer"')[2].partition("</div>")[0]
+    assert 'class="doubt"' in text.partition('class="answer headline')[2].partition("</ul>")[0]
     assert [row.name for row in view(data).bars.rows if row.is_unverified] == ["USPTO"]
     table = text.partition('id="legal-act-1-caption"')[2].partition("</table>")[0]
     cells = re.findall(r'<th scope="row">[^<]*\b([A-Z]{2})\W</th><td[^>]*>(.*?)</td>', table)

@@ -20,18 +20,16 @@ from ipchain.report.answers.on_rights import answer_owner, answer_status
 from ipchain.report.captions import caption_finished_step
 from ipchain.report.data.tracks import TrackBuilder, find_change_at
 from ipchain.rights.reasons import REASONS
-from ipchain.scenario.checking.warning_codes import fails_strict
-from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.sentence import iter_clauses
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.facts.shared_title import LACK_OF_TITLE, OTHER_INTENDED_REASONS
 from ipchain.simulator.runner import run as run_scenario
 from ipchain.tools.workbench.answers import _list_right_options
+from tests.support.report.stored_runs import read_stored_facts
 from tests.support.wording.sentences import pattern, wording
 
 MODES = ["one-title", "cross-checked", "separate"]
-OLD = "law: 2027-05"
 MARK = (
     "{at: 2027-02-01, register: {right: nova, kind: trade-mark, at_office: GB, owner: Ann, nice_classes: [9, 25]}}",
     "{at: 2027-03-02, extend: {right: nova, at_office: GB, to: [JP, CH], route: direct}}",
@@ -215,11 +213,9 @@ def test_a_right_is_settled_only_when_all_its_divisions_are():
     assert result.answer.questions[0].value["GB"] == "open"
 
 
-def test_the_checks_follow_the_divisions_after_the_members_adopt_the_edition():
+def test_the_checks_follow_the_divisions():
     steps = (
         JAPAN,
-        "{id: new, at: 2029-03-06, propose: {at_office: GB, decision: upgrade, version: law 2027-06}}",
-        "{at: 2029-03-07, vote: {proposal: new, ballots: {GB: yes, JP: yes, CH: yes}}}",
         step(
             "2030-06-04",
             "license",
@@ -230,36 +226,7 @@ def test_the_checks_follow_the_divisions_after_the_members_adopt_the_edition():
     )
     expect = (*at_end("owner: Bob, at_offices: [JP]"), "owed: {right: nova, by: Dee, to: Bob, exactly: 9 EUR}")
 
-    # The vote could fail, and `check` cannot know.
-    assert [problem.code for problem in parse(write(*steps, more=OLD, expect=expect), "parts")[1]] == ["W676"]
-    assert judge(*steps, more=OLD, expect=expect) == ["HOLDS"] * 2
-
-
-def test_an_older_edition_keeps_its_reading():
-    assert judge(JAPAN, more=OLD, expect=at_end("owner: Ann, at_offices: [JP]")) == ["HOLDS"]
-
-
-@pytest.mark.parametrize(
-    ("sale", "more", "checks", "is_warned"),
-    [
-        (JAPAN, OLD, at_end("owner: Ann, at_offices: [JP]"), True),
-        (JAPAN, OLD, at_end("owner: Ann"), True),
-        (JAPAN, f"{OLD}\nregisters: separate", at_end("owner: Ann"), True),
-        (UK_CLASS, f"{OLD}\nregisters: separate", at_end("owner: Ann, at_offices: [GB]"), True),
-        (JAPAN, "", at_end("owner: Ann"), False),
-        (JAPAN, OLD, at_end("owner: Ann, at_offices: [GB]"), False),
-        (JAPAN, f"{OLD}\nregisters: separate", at_end("owner: Bob, at_offices: [JP]"), False),
-        (JAPAN, OLD, (*at_end("owner: Ann"), "at_end: {right: nova/2, owner: Bob}"), False),
-        (JAPAN.replace("[JP]", "[GB, JP, CH]"), OLD, at_end("owner: Bob"), False),
-        (UK_CLASS, OLD, at_end("owner: Ann, classes: [9], at_offices: [GB]"), False),
-    ],
-)
-def test_check_warns_where_an_older_edition_ignores_a_sold_part(sale, more, checks, is_warned):
-    _, problems = parse(write(sale, more=more, expect=checks), "parts")
-
-    assert [problem.code for problem in problems] == ["W676"] * is_warned
-    assert not fails_strict(problems, "check")
-    assert not fails_strict(problems, "run")
+    assert judge(*steps, expect=expect) == ["HOLDS"] * 2
 
 
 # ---- answers and tables -------------------------------------------------------------------------------
@@ -335,7 +302,7 @@ def test_the_exports_name_the_owner_of_each_office_and_class(mode, tmp_path):
     assert owners_in_xml == owners
 
 
-@pytest.mark.parametrize("more", ["", "registers: separate", OLD])
+@pytest.mark.parametrize("more", ["", "registers: separate"])
 def test_the_buyer_of_an_office_gets_a_certificate_for_its_goods(more):
     steps = (
         step("2029-03-06", "certify", "JP", "goods: lot, to: Cy", name="first"),
@@ -367,7 +334,7 @@ def test_an_office_certifies_the_division_that_took_its_part(mode):
 
 @pytest.mark.parametrize(
     ("more", "office", "right"),
-    [("", "JP", "nova/2"), ("registers: separate", "JP", "nova/2"), ("", "CH", "nova"), (OLD, "JP", "nova")],
+    [("", "JP", "nova/2"), ("registers: separate", "JP", "nova/2"), ("", "CH", "nova")],
 )
 def test_the_command_certifies_the_division_that_took_the_issuers_part(more, office, right, tmp_path):
     scenario = ipchain.load_text(write(JAPAN, more=more), "parts")
@@ -455,10 +422,15 @@ def test_an_entry_is_in_the_history_of_every_division_that_it_wrote():
 # ---- map and timeline ---------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("more", [*(f"registers: {mode}" for mode in MODES), OLD, "law: 2027-03"])
-def test_the_timeline_follows_each_part_in_every_edition(more):
+@pytest.mark.parametrize("case", [*MODES, "parts-2027-05", "parts-2027-03"])
+def test_the_timeline_follows_each_part_in_every_edition(case, tmp_path):
+    """The stored runs have the same story, under the editions that they name."""
     resale = "{at: 2030-06-04, assign: {right: nova/2, at_office: JP, from: Bob, to: Cy}}"
-    builder = TrackBuilder(read_facts(JAPAN, UK_CLASS, resale, more=more, offices="[GB, JP, CH, KR]"))
+    if case in MODES:
+        facts = read_facts(JAPAN, UK_CLASS, resale, more=f"registers: {case}", offices="[GB, JP, CH, KR]")
+    else:
+        facts = read_stored_facts(case, tmp_path)
+    builder = TrackBuilder(facts)
     owners = builder.trace_owner("nova")
 
     for tracks in (owners.tracks, builder.trace_status(["nova"]).tracks):
@@ -544,34 +516,21 @@ def test_the_intended_refusals_are_reasons_of_the_registers():
 
 
 @pytest.mark.parametrize("mode", MODES[:2])
-@pytest.mark.parametrize("law", ["", OLD])
-def test_a_second_sale_of_a_class_is_refused_by_design(mode, law):
+def test_a_second_sale_of_a_class_is_refused_by_design(mode):
     rival = step("2029-07-03", "assign", "JP", "from: Ann, to: Cy, part_of: [25]", name="act")
 
-    assert read_facts(CLASS_SALE, rival, more=f"{law}\nregisters: {mode}").law.steps_refused_by_design == {"act"}
+    assert read_facts(CLASS_SALE, rival, more=f"registers: {mode}").law.steps_refused_by_design == {"act"}
 
 
-@pytest.mark.parametrize(
-    ("steps", "more", "reason"),
-    [
-        (
-            (CLASS_SALE, "{id: act, at: 2029-07-03, record: {right: nova/2, at_office: JP}}"),
-            OLD,
-            "nothing-to-record",
-        ),
-        (
-            (
-                UK_CLASS,
-                step("2030-02-05", "assign", "GB", "from: Ann, to: Cy, part_of: [9]"),
-                step("2030-06-04", "license", "GB", "from: Cy, to: Dee, territory: [GB, JP], part_of: [9]", name="act"),
-            ),
-            f"{OLD}\nrecordal: each-office",
-            "goods-outside-right",
-        ),
-    ],
-)
-def test_a_refusal_of_the_true_owner_is_no_assumption_of_the_design(steps, more, reason):
-    facts = read_facts(*steps, more=more)
+@pytest.mark.parametrize("mode", MODES[:2])
+def test_a_second_sale_under_an_older_edition_was_refused_by_design(mode, tmp_path):
+    assert read_stored_facts(f"second-sale-{mode}", tmp_path).law.steps_refused_by_design == {"act"}
+
+
+@pytest.mark.parametrize("reason", ["nothing-to-record", "goods-outside-right"])
+def test_a_refusal_of_the_true_owner_is_no_assumption_of_the_design(reason, tmp_path):
+    """The edition 2027-05 refused these acts on a division."""
+    facts = read_stored_facts(reason, tmp_path)
 
     assert facts.requests.step_results["act"].reason == reason
     assert not facts.law.steps_refused_by_design

@@ -338,20 +338,18 @@ def test_a_planted_bug_fails_its_calibration(monkeypatch, bug):
     assert not is_calibrated(name)
 
 
-@pytest.mark.parametrize("edition", ["2027-04", "2027-06"])
-def test_a_new_filing_does_not_hide_the_part_that_was_live_at_the_contract(edition):
-    result = run(f"""
+def test_a_new_filing_does_not_hide_the_part_that_was_live_at_the_contract():
+    result = run("""
 ipchain: 1
 title: A mark is filed again in Germany after its sale
-law: {edition}
 offices: [GB, DE]
 parties: [Ann, Bob]
 steps:
-  - {{at: 2026-01-13, register: {{right: nova, kind: trade-mark, at_office: GB, owner: Ann}}}}
-  - {{at: 2026-02-13, extend: {{right: nova, at_office: GB, to: [DE], route: direct}}}}
-  - {{at: 2028-03-01, surrender: {{right: nova, at_office: DE, by: Ann}}}}
-  - {{at: 2028-04-01, assign: {{right: nova, at_office: GB, from: Ann, to: Bob, signed: 2028-02-01}}}}
-  - {{at: 2028-09-03, extend: {{right: nova, at_office: GB, to: [DE], route: direct}}}}
+  - {at: 2026-01-13, register: {right: nova, kind: trade-mark, at_office: GB, owner: Ann}}
+  - {at: 2026-02-13, extend: {right: nova, at_office: GB, to: [DE], route: direct}}
+  - {at: 2028-03-01, surrender: {right: nova, at_office: DE, by: Ann}}
+  - {at: 2028-04-01, assign: {right: nova, at_office: GB, from: Ann, to: Bob, signed: 2028-02-01}}
+  - {at: 2028-09-03, extend: {right: nova, at_office: GB, to: [DE], route: direct}}
 """)
 
     assert read_values(result)["effective_share"].get("assign") == Fraction(1, 2)

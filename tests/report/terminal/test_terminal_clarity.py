@@ -95,7 +95,8 @@ def test_an_inference_is_stated_once():
 
 @pytest.mark.slow
 def test_a_backdated_receipt_has_one_footnote_for_the_owner_and_the_rival():
-    text = print_run("use-cases/double-sale", "law=2027-01")  # without the rule on the day of a recordal
+    # Without the rule on the day of a recordal.
+    text = print_run("use-cases/double-sale", """law='{"US": {"registers.patent.rank.recordal_from": []}}'""")
     assert "Borealis Trading [1]" in text
     assert "2 Jun 2026 [1]" in text
     assert wording("case-note.date-assumed") not in text

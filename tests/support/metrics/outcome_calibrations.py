@@ -245,23 +245,8 @@ LICENCES = {
     "a forwarded licence": Case(
         write(*IN_TWO, grant("EM, JP"), top=HUB + "recordal: forwarded"), [ONE_FILING, expect("license", EM=0, JP=0)]
     ),
-    "a forwarded licence without the identity of its contract": Case(
-        write(*IN_TWO, grant("EM, JP"), top=HUB + "recordal: forwarded\nlaw: 2027-04"),
-        [ONE_FILING, expect("license", EM=0, JP=0)],
-    ),
     "an ended licence keeps its results": Case(
         write(*IN_TWO, grant("EM, JP", more="term: 1 month"), end_on("2026-12-01")),
-        [ONE_FILING, expect("license", EM=0, JP=NO)],
-    ),
-    "an ended licence under an older edition": Case(
-        write(
-            file().replace("2026-01-05", "1 s"),
-            "extend: {right: nova, at_office: EM, to: [JP]}",
-            "jump: 8 months",
-            "license: {right: nova, at_office: EM, from: ann, to: ben, territory: [EM, JP], term: 1 month}",
-            "jump: 3 months",
-            top=HUB + "law: 2026-12\nduration: 10 s",
-        ),
         [ONE_FILING, expect("license", EM=0, JP=NO)],
     ),
 }
@@ -462,12 +447,12 @@ OTHER_ORIGINS = {
         write(file(at="1 s"), extend("JP"), sell("20 s"), offices="EM, US, JP, KR", top=SILENT_LINK),
         [ONE_FILING, expect("assign", EM=0, JP=NO)],
     ),
-    "an extension over two ledgers under an older edition": Case(
+    "an extension over two ledgers in one step": Case(
         write(
             file(at="1 s"),
             "extend: {right: nova, at_office: EM, to: [US, JP]}",
             offices="EM, US, JP, KR",
-            top=LEDGERS + "law: 2026-12",
+            top=LEDGERS,
         ),
         [expect("extend", US=0, JP=0)],
     ),
