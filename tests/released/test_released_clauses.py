@@ -100,7 +100,6 @@ NOT_PLANTED = {
     "time-to-refuse": "decides what a client submits, not how it is executed",
     "unique-references": "no stored ledger repeats a reference",
     "central-change-of-name": "only names the grounds of a ruling",
-    "receipt-during-outage": "decides what a client submits, not how it is executed",
     "missing-royalty-facts": "decides the answer of a stored run, not that of its registers",
     "own-titles": "decides the answer of a stored run, not that of its registers",
     "new-offices": "only real offices have it, as in the sample `joined`",

@@ -6,6 +6,7 @@ import pytest
 
 from ipchain.rights.clauses import EDITIONS
 from tests.support.paths import ROOT
+from tests.support.repository.documents import FENCE
 
 # The lookahead spares dates such as 2027-01-13.
 EDITION = re.compile(rf"\b(?:{'|'.join(EDITIONS)})\b(?!-\d)")
@@ -21,6 +22,15 @@ def test_no_shipped_file_names_an_edition(folder):
     editions = {path.relative_to(ROOT).as_posix(): find_editions(path.read_text("utf-8")) for path in paths}
     assert editions
     assert {name: found for name, found in editions.items() if found} == {}
+
+
+def test_no_scenario_in_the_manual_names_an_edition():
+    pages = [ROOT / "README.md", *ROOT.glob("docs/**/[!.]*.md")]
+    snippets = [
+        (page, code) for page in pages for _, kind, code in FENCE.findall(page.read_text("utf-8")) if kind == "yaml"
+    ]
+    assert snippets
+    assert [(page.name, find_editions(code)) for page, code in snippets if find_editions(code)] == []
 
 
 def test_an_edition_is_found_as_a_setting_and_in_a_motion_but_not_in_a_date():
