@@ -62,7 +62,7 @@ def main():
     for one in stories:
         if asked.show:
             story = story_of(one)
-            print(story["law"], *story["steps"], *story["faults"], sep="\n")
+            print(*story["steps"], *story["faults"], sep="\n")
         found = falsehoods_in(run(one, measured=False), seen) if asked.cases else falsehoods_of(one, seen)
         found = list(dict.fromkeys(found))
         wrong += bool(found)

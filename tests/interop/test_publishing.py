@@ -252,7 +252,7 @@ def test_no_changed_byte_of_signed_items_stops_a_ledger():
         return raw[:place] + bytes([raw[place] ^ 1 << stream.below(7)]) + raw[place + 1 :]
 
     for _ in range(120):
-        east.disks = {code: [] for code in east.codes}
+        east.erase_disks()
         outcomes.add(lie(west, east.start(), flipped))
         east.first.view("mark", date(2060, 1, 1))
         east.first.registers.list_effects(E1, date(2060, 1, 1))

@@ -171,14 +171,16 @@ def double_sale():
 
 @pytest.mark.slow
 def test_an_assumed_day_of_receipt_marks_the_owner_and_its_rival_row():
-    without_rule_on_day = load("double-sale", overrides=["law=2027-08"])
+    without_rule_on_day = load(
+        "double-sale", overrides=["""law='{"US": {"registers.patent.rank.recordal_from": []}}'"""]
+    )
     (answered,) = build_answer(RunFacts(run(without_rule_on_day))).questions
     first, second = answered.table.rivals
-    assert answered.table.rows[0].caveats == ("date-assumed",)
+    assert answered.table.rows[0].caveats == ("assumed", "date-assumed")
     assert (first.rank, first.received_on, first.entered_on) == ("prevails", date(2026, 6, 2), date(2026, 6, 3))
     assert (first.is_receipt_assumed, second.is_receipt_assumed, second.rank) == (True, False, "outranked")
     assert [[result.en for result in cause.results] for cause in answered.but_for] == [
-        [wording("case-note.in-law", owners="Umbra Systems")],
+        [f"{wording('case-note.in-law', owners='Umbra Systems')} (assumed law)"],
         [wording("case-note.same-answer")],
     ]
 

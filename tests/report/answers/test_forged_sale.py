@@ -5,7 +5,6 @@ from collections import Counter
 import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.report.answers.compose import build_answer
 from ipchain.report.answers.members import describe_key_theft
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
@@ -13,7 +12,7 @@ from ipchain.simulator import runner
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.answers.drawn_stories import played
 from tests.support.answers.legal_properties import falsehoods_in
-from tests.support.wording.sentences import pattern, wording
+from tests.support.wording.sentences import pattern
 
 pytestmark = pytest.mark.slow
 
@@ -61,7 +60,7 @@ def effects(*steps, **wanted):
     return run
 
 
-def test_a_forged_sale_and_the_resale_fall_and_good_faith_decides_on_what_the_buyer_granted():
+def test_a_forged_sale_and_the_resale_fall_with_what_the_buyer_granted():
     run = effects(
         licence("own", "ann", "eve"),
         FORGED,
@@ -72,13 +71,13 @@ def test_a_forged_sale_and_the_resale_fall_and_good_faith_decides_on_what_the_bu
         sale("later", "ann", "cem"),
         own="yes",
         forged="no",
-        granted="unknown",
-        pledged="unknown",
+        granted="no",
+        pledged="no",
         resale="no",
         later="yes",
     )
     assert pattern("answer.thief-undone").fullmatch(describe_key_theft(run).extra_clause)
-    assert wording("law.title-lost") in {line.step: line.became.en for line in build_answer(run).steps}["granted"]
+    assert [run.law.effects[step][0].reason for step in ("granted", "pledged")] == ["grantor-undone"] * 2
     assert render_run_page(collect_run_data(runner.run(run.scenario)), "zh")
 
 
@@ -98,7 +97,7 @@ def test_the_true_buyer_can_win_too():
 
 
 def test_a_winner_who_never_was_on_record_overturns_everything():
-    effects(licence("own", "ann", "eve"), sale("sold", "ann", "bob"), *claim("cem"), own="unknown", sold="no")
+    effects(licence("own", "ann", "eve"), sale("sold", "ann", "bob"), *claim("cem"), own="no", sold="no")
 
 
 @pytest.mark.parametrize(

@@ -218,6 +218,7 @@ def test_a_rule_of_the_ledger_that_decides_is_named_in_place_of_the_statute():
     assert "25(3)" not in join_grounds(answer)
 
 
+@pytest.mark.parametrize(("more", "rule"), [("dated_by: order", "'dated_by: order'"), ("", "14 days")])
 def test_a_rule_of_the_ledger_that_makes_a_renewal_late_is_named(more, rule):
     facts = run_text(f"""\
 ipchain: 1
@@ -356,10 +357,8 @@ steps:
   - {{at: 25 s, {SEPTEMBER}}}
   - {{at: 30 s, received_on: 2029-08-28, {deal("assign", "EM")}}}
 """)
-    assert {effect.office: effect.since for effect in facts.law.effects["sale"]} == {
-        "EM": "2029-09-04",
-        "DE": "2029-04-03",
-    }
+    first_days = {effect.office: effect.since for effect in facts.law.effects["sale"]}
+    assert first_days == {"EM": "2029-09-04", "DE": "2029-04-03"}
     assert find_owners(facts, as_of=JUNE) == ("Ann", {"EM": "Bob", "DE": "Bob"})
     assert "28 August 2029" in join_grounds(ask(facts, legal_effect={"of": "sale", "at_office": "EM"}))
 

@@ -19,7 +19,8 @@ from ipchain.report.page.render import render_run_page
 from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.ruling import Refused
 from ipchain.scenario.checking.left_out import LAW_SIMPLIFICATIONS, describe_law_simplifications
-from ipchain.scenario.loader import build_question, examine, load, parse
+from ipchain.scenario.files import ScenarioText
+from ipchain.scenario.loader import build_question, examine, load, load_stored, parse
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
 from ipchain.sentences.catalogue import load_section
 from ipchain.simulator.facts.run_facts import RunFacts
@@ -41,16 +42,16 @@ FOUND_BY = {
     1: ("settles", "holder_name", "outcome", "always", "noticed", "as-of-ignored", "day-misprinted"),
     2: ("no-for-yes-in-chinese", "licensees", "portfolio"),
     3: ("confidential",),
-    4: ("status", "legal_effect"),
-    5: ("priority_date",),
+    4: ("legal_effect",),
+    5: ("status", "priority_date"),
     7: ("decision", "power"),
     8: ("metric",),
+    12: ("owed",),
     30: ("owner",),
-    31: ("owed",),
 }
 """The first seed that finds each planted mistake, as `legal_sentences.py --planted` prints it."""
-SEEDS = (*range(1, 32), 282, 303, 492, 1166)
-"""The last four each found a mistake."""
+SEEDS = (*range(1, 32), 37, 39, 62, 64, 74, 75, 282, 303, 492, 1166)
+"""Those after 31 each found a mistake, in an answer or in the model."""
 
 
 def path_of(name):
@@ -307,12 +308,13 @@ def test_upheld_without_an_opposition_gets_advice_and_the_answer_says_that_the_p
     ("office", "later"),
     [
         ("EM", [sale(at_office="IB", to="cem", territory=["DE"]), {"jump": "11 years"}]),
-        ("DE", [act("end", "surrender", "DE", consent=["bob"]), sale(to="cem", part_of=[9])]),
+        ("GB", [act("end", "surrender", "GB", consent=["bob"]), sale(to="cem", part_of=[9])]),
     ],
 )
 def test_a_division_keeps_no_act_alive_at_an_office_where_it_has_no_part(office, later):
-    steps = act("abroad", "extend", to=["IB", "DE", "CN"]), licence(territory=[office]), *later
-    result = played(story(*steps, expect=[{"at_end": {"right": "nova/2", "owner": "cem"}}]))
+    steps = act("abroad", "extend", to=["IB", "DE", "GB"]), licence(territory=[office]), *later
+    expect = [{"at_end": {"right": "nova/2", "owner": "cem"}}]
+    result = played(story(*steps, offices=["EM", "DE", "GB", "IB"], expect=expect))
 
     answer_to(result)
     assert reply(result, legal_effect="licence").value == {office: "ended"}
@@ -513,7 +515,7 @@ def test_a_mark_whose_term_ended_under_a_challenge_is_not_said_to_be_in_force():
 def test_what_the_buyer_from_a_thief_grants_is_contested_and_the_check_of_its_effect_knows():
     theft = [{"at": "1 s", "key": {"office": "DE", "event": "stolen"}}]
     steps = (
-        act("abroad", "extend", to=["DE"]),
+        act("abroad", "extend", to=["DE"], route="direct"),
         sale(at_office="DE") | {"signed_by": "thief"},
         licence(from_="bob", to="cem"),
     )
@@ -646,42 +648,56 @@ TOUCHING = {
         **failing("late", "window-closed"),
     ),
     "similar-marks": story(filing(owner="bob", words="NOVO")),
-    "international-register": story(EXTENDED, sale(at_office="IB"), law="2027-04"),
+    "international-register": story(act("abroad", "extend", to=["CN"], route="direct"), act("end", "surrender", "IB")),
     "paris-membership": story(
         filing("first", "KE", words="LUNA"), filing(words="LUNA", priority_of="first"), offices=["EM", "CN", "KE"]
     ),
     "lost-title": story(licence(), act("claim", "challenge", by="cem", ground="title")),
     "rival-goods": story(sale(part_of=[9]), sale("again", to="cem", part_of=[9])),
-    "release": story(licence() | {"confidential": {"to": ["EM"], "text": "fee"}}, YEAR, law="2026-12"),
+    "release": story(licence() | {"confidential": {"to": ["EM"], "text": "fee"}}, YEAR),
     "settings": story({"propose": {"at_office": "EM", "decision": "upgrade", "version": "2"}}),
     "ledgers": story(
         EXTENDED,
         sale(),
-        law="2026-12",
         ledgers={"west": {"offices": ["EM", "DE"]}, "east": {"offices": ["CN", "IB"]}},
         links=[{"between": ["west", "east"]}],
     ),
-    "periods": story(YEAR, act("renewal", "renew"), law="2026-12"),
-    "priority": story(filing(priority_of="nova"), law="2026-12"),
-    "dependency": story(EXTENDED, act("end", "surrender"), law="2026-12"),
-    "routes": story(EXTENDED, YEAR, law="2026-12"),
-    "partial-refusal": story(filing(owner="bob", nice_classes=[9]), EXTENDED, law="2026-12"),
-    "opponents": story(act("one", "oppose", by="bob"), act("two", "oppose", by="cem"), law="2026-12"),
-    "consent": story(sale(share="1/2"), licence(to="cem"), law="2026-12"),
-    "rank": story(sale(), sale("again", to="cem"), law="2026-12"),
-    "checked-effects": story(
-        licence(), YEAR, law="2026-12", expect=[{"legal_effect": {"of": "licence", "in": ["EM"]}}]
-    ),
+    "periods": story(YEAR, act("renewal", "renew")),
+    "priority": story(filing(priority_of="nova")),
+    "dependency": story(EXTENDED, act("end", "surrender")),
+    "routes": story(EXTENDED, YEAR),
+    "partial-refusal": story(filing(owner="bob", nice_classes=[9]), EXTENDED),
+    "opponents": story(act("one", "oppose", by="bob"), act("two", "oppose", by="cem")),
+    "consent": story(sale(share="1/2"), licence(to="cem")),
+    "rank": story(sale(), sale("again", to="cem")),
+    "checked-effects": story(licence(), YEAR, expect=[{"legal_effect": {"of": "licence", "in": ["EM"]}}]),
 }
 
 
+CURRENT_OMISSIONS = [row.key for row in LAW_SIMPLIFICATIONS if row.implementing_clause is None and row.key != "ledgers"]
+FORMER_OMISSIONS = [row.key for row in LAW_SIMPLIFICATIONS if row.key not in CURRENT_OMISSIONS]
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("row", LAW_SIMPLIFICATIONS, ids=lambda row: row.key)
-def test_an_omission_is_told_before_and_after_a_run_that_touches_it(row):
-    result, said = played(TOUCHING[row.key]), load_section("en", "left-out")[row.key]
+@pytest.mark.parametrize("key", CURRENT_OMISSIONS)
+def test_an_omission_is_told_before_and_after_a_run_that_touches_it(key):
+    result, said = played(TOUCHING[key]), load_section("en", "left-out")[key]
     answer = build_answer(RunFacts(result))
     assert any(said in one for one in describe_law_simplifications(result.scenario))
     assert any(said in one.en for one in answer.left_out)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("key", FORMER_OMISSIONS)
+def test_an_omission_of_an_older_edition_is_told_only_for_a_stored_scenario(key):
+    def is_told(edition):
+        lines = (f"{name}: {json.dumps(value)}\n" for name, value in TOUCHING[key].items())
+        text = f"ipchain: 1\nlaw: {edition}\n{''.join(lines)}".encode()
+        notes = describe_law_simplifications(load_stored(ScenarioText("story", "story", text)))
+        return any(load_section("en", "left-out")[key] in note for note in notes)
+
+    assert is_told("2027-01" if key in {"general-effect", "lost-title"} else "2026-12")
+    assert not is_told(NEWEST_EDITION)
 
 
 @pytest.mark.slow

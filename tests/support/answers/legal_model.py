@@ -211,9 +211,12 @@ class Model:
             return {"discharge": self.days[ending[0].id]} if ending else {}
         if step.verb != "license":
             return {}
-        days = {plus(day, act.term) for day in self.days[step.id]} if act.term else set()
+        days = {plus(act.signed or day, act.term) for day in self.days[step.id]} if act.term else set()
         for one in () if by_term_only else self.taken("end-licence", step.right, step.id):
             days |= self.days[one.id] if (one.act.at_office, one.act.holder) == (act.at_office, act.licensee) else set()
+        if not by_term_only and not self.is_entered(step.id):  # no register has it, so its end is refused too
+            ends = (one for one in self.steps.values() if one.verb == "end-licence" and one.id in self.entries)
+            days |= {day for one in ends if one.act.holder == act.licensee for day in self.days[one.id]}
         if over := {day for day in days if day <= self.day}:
             found["term"] = over
         parent = next((one for one in self.taken("license", step.right) if one.act.licensee == act.licensor), None)
@@ -314,6 +317,8 @@ class Model:
     def _while_it_lives(self, step, office):
         """The effect by the office's rule, cut back by the grantor's title, a consent, or another licence."""
         found = self._by_recordal(step, office)
+        if doubt := self._doubt_application(step, office):
+            found = doubt
         sources = [self._by_recordal(one, office) for one in self._sources(step, office)]
         if sources == [{"no"}] and self._passes_nothing(self._sources(step, office)[0], office):
             return {"no"} | (found - {"yes"})
@@ -322,6 +327,21 @@ class Model:
             return (found - {"yes"}) | {"unknown", "no"}
         may_be_limited = self._may_be_limited(step, office) or self._has_claimed_abroad(step, office)
         return found | {"no", "unknown"} if may_be_limited else found
+
+    def _doubt_application(self, step, office):
+        """The effect of a dealing in an application, if the office's law bars it or lacks it; otherwise empty."""
+        fact = self.fact(office, f"registers.{self.entries[step.id].kind}.application.{step.verb}")
+        if step.verb == "license" and step.act.exclusive:
+            fact = self.fact(office, f"registers.{self.entries[step.id].kind}.application.exclusive_license") or fact
+        if fact is None or fact.value == "allowed":
+            return set()
+        life = self.lives.get((step.right, office))
+        if life and life.protected_on and life.protected_on <= min(self.days[step.id]).isoformat():
+            return set()
+        found = {"no"} if fact.value == "barred" else {"unknown", "no"}
+        # An office that is behind shows no day of grant, and a recordal may count from a later day.
+        is_sure = life and self.is_entered(step.id) and len(self.days[step.id]) == 1
+        return found if is_sure else found | self._by_recordal(step, office)
 
     def _has_claimed_abroad(self, step, office):
         """A grantor who won the title at another office may have none here."""
@@ -405,7 +425,10 @@ class Model:
         file = self.files[office]
         rule = self._rule(step, office)
         if not self.is_entered(step.id):
-            is_binding = self._is_exempt(step, office) and self.entries[step.id].reason == "licence-not-recordable"
+            entry = self.entries[step.id]
+            if entry.reason.endswith("licence-not-recordable") and entry.register != office and rule == "declaratory":
+                return {"yes", "no", "unknown"}  # that register's refusal says nothing of the contract elsewhere
+            is_binding = self._is_exempt(step, office) and entry.reason == "licence-not-recordable"
             return {"yes"} if is_binding else {"no", "unknown"}
         registers = {self.entries[step.id].register}
         if step.verb == "assign":
@@ -924,7 +947,8 @@ def balance(model, step):
     shown = next((one for one in model.duties(step.right, act.at_office) if one.reference == step.id), None)
     if shown is None or len(model.days[step.id]) > 1 or model.is_divided(step.right):
         return None
-    (begins,), stops = model.days[step.id], date.fromisoformat(shown.ended_on) if shown.ended_on else None
+    begins = act.signed or min(model.days[step.id])
+    stops = date.fromisoformat(shown.ended_on) if shown.ended_on else None
     months = 12 * terms.every.years + terms.every.months
     periods = [plus(begins, SimpleNamespace(years=0, months=n * months, days=n * terms.every.days)) for n in range(999)]
 
@@ -945,7 +969,9 @@ def royalty(claim):
     """By the model's own sums. It checks the last day that they rest on."""
     model, step = claim.model, claim.model.steps[claim.facts["licence"]]
     act = step.act
-    if not model.is_entered(step.id) or claim.names("party") != [act.licensee]:
+    # A licence for which the register has no place still binds its parties.
+    is_unrecordable = step.id in model.entries and model.entries[step.id].reason.endswith("licence-not-recordable")
+    if not (model.is_entered(step.id) or is_unrecordable) or claim.names("party") != [act.licensee]:
         return False
     if claim.key == "royalty-forbidden":
         path = f"registers.{model.entries[step.id].kind}.royalties.after_end"

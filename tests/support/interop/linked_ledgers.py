@@ -78,9 +78,13 @@ class Ledger:
             self.verifier = IdealSignatures(self.network)
             self.signers = {code: self.verifier.create_signer(code) for code in self.codes}
         self.links, self.offices, self._cores, self.rings = {}, {}, {}, {}
-        self.disks = {code: [] for code in self.codes}
+        self.erase_disks()
         self.events = []
         self.now, self.day = 0, DAY
+
+    def erase_disks(self):
+        """Let the next start begin a new ledger, on which each office counts its entries from 1."""
+        self.disks = {code: [] for code in self.codes}
         self._numbers = defaultdict(lambda: count(1))
 
     def start(self):
