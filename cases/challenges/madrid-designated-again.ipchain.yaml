@@ -23,4 +23,4 @@ expect:
   - outcome: {step: first, is: refused}
   - {id: designated-again, outcome: {step: again, is: accepted}}
   - priority_date: {right: nova, at_office: JP, day: 2028-06-01}
-answers: designated-again
+ask: {outcome: again}

@@ -191,11 +191,11 @@ def test_a_stored_warning_quotes_no_confidential_text(tmp_path):
         "id": "keep",
         "deposit": {"at_office": "EM", "by": "Ann", "right": "memo", "kind": "secret", "text": "first"},
     }
-    ask = {"outcome": "keep", "but_for": ["steps.keep.deposit.text=SECRET"]}
+    ask = {"always": "agreement", "but_for": ["steps.keep.deposit.text=SECRET"]}
     scenario = ipchain.load(
         {"offices": ["EM", "JP"], "parties": ["Ann"], "duration": "3 s", "steps": [step], "ask": ask}
     )
-    changed = scenario.set("expect", ["agreement"]).set("answers", "check-1")
+    changed = scenario.set("switched_off", ["keep"])
     assert "SECRET" in changed.warnings[0].message
 
     folder = ipchain.run(changed).save(tmp_path)

@@ -11,11 +11,11 @@ from msgspec.structs import replace
 
 from ipchain.foundation.vocabulary import to_id
 from ipchain.problems import ScenarioError
-from ipchain.scenario.describing.stored_text import repair_stored_text
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_all_cells, load_stored
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.own_names import OWN_PREFIX
+from ipchain.scenario.reading.migration import repair_stored_text
 from ipchain.scenario.reading.translation import translate_override, translate_setting
 from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS
 

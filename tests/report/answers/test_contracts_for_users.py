@@ -66,7 +66,7 @@ STORY = write(
     step("other", "assign", "GB", f"{SALE}, share: 25 %", "expect: refused"),
     more="""governance: {endorse: {assign: 2}}
 expect:
-  - outcome: {step: again, is: refused, because: not-owner}
+  - outcome: {step: again, is: refused, because: already-recorded}
   - {id: wrong-reason, outcome: {step: again, is: refused, because: frozen}}
   - {id: not-repeated, outcome: {step: other, is: repeated}}""",
 )

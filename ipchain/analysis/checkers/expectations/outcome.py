@@ -22,23 +22,10 @@ from ipchain.foundation.trace import Event, Requested, StepDecided
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import Expectation, Outcome, expects_no_commit
 
-_FORMER_REASONS_OF_REPETITIONS: Final = frozenset(
-    {
-        "not-owner",
-        "goods-outside-right",
-        "territory-outside-right",
-        "no-part-here",
-        "already-entered",
-        "exclusive-conflict",
-    }
-)
-"""The reasons for which releases up to 0.5 refused a repeated contract. Their scenarios may expect these."""
-
 
 def _is_expected(decision: StepDecided, check: Outcome) -> bool:
-    if (decision.outcome, check.outcome) == ("repeated", "refused"):
-        return check.because in {"", decision.reason, *_FORMER_REASONS_OF_REPETITIONS}
-    return decision.outcome == check.outcome and check.because in {"", decision.reason}
+    has_outcome = decision.outcome == check.outcome or (decision.outcome, check.outcome) == ("repeated", "refused")
+    return has_outcome and check.because in {"", decision.reason}
 
 
 def build_outcome_checker(expectation: Expectation, scenario: Scenario) -> Checker:
