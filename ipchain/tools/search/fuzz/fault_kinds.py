@@ -65,7 +65,8 @@ def draw_storm(rng: RandomStream, fault_targets: FaultTargets, until_us: Micros)
         )
         duration_us = rng.between(_MIN_DURATION_US, max(_MIN_DURATION_US, max_duration_us))
         details = _draw_details(kind, rng, fault_targets)
-        faults.append(build_fault(f"{kind}-{number}", kind, details, start_us, min(duration_us, until_us - start_us)))
+        name = f"{kind}-{number}".replace("_", "-")  # an id has no underscore
+        faults.append(build_fault(name, kind, details, start_us, min(duration_us, until_us - start_us)))
 
     if rng.happens(1, 3):
         faults += _draw_leader_failures(rng, fault_targets, until_us)
