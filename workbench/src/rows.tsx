@@ -68,8 +68,7 @@ function VerbMenu({ story, list }: { story: Story; list: string }) {
   const words = getEntryShape(list)
     .words.filter(
       (word) =>
-        !excluded.includes(word.key) &&
-        finds(getVerbName(word.key), word.key, about(word), ...listSynonyms(word)),
+        !excluded.includes(word.key) && finds(getVerbName(word.key), word.key, about(word), ...listSynonyms(word)),
     )
     .sort((first, second) => rank(first) - rank(second));
   const add = (word: Key) => {
@@ -89,9 +88,9 @@ function VerbMenu({ story, list }: { story: Story; list: string }) {
 }
 
 /** The glossary's words for an act or a fault, so that "sale" finds the assignment. */
-const listSynonyms = ({ name }: Key) =>
+const listSynonyms = ({ key }: Key) =>
   site.search.terms
-    .filter(({ keys }) => keys.includes(name))
+    .filter(({ keys }) => keys.includes(key))
     .flatMap(({ term, synonyms }) => [...Object.values(term), ...synonyms]);
 
 export function EventRow({ story, line }: { story: Story; line: EventLine }) {

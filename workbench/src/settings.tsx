@@ -50,7 +50,8 @@ export function Consortium({ story }: { story: Story }) {
     const key = keyAt(data, path);
     if (name === "offices" || !key) return <Offices story={story} />;
     // A model that is switched off, or compared, is not the one that is written.
-    if (listComparedPaths(data).some((axis) => axis === name || axis === `${name}.${modelKey(name)}`)) return say("compared");
+    if (listComparedPaths(data).some((axis) => axis === name || axis === `${name}.${modelKey(name)}`))
+      return say("compared");
     if (switchedOff(data).some((off) => off === name || off === path.join("."))) return optionLabel(key.default);
     return <Slot story={story} path={path} of={key} label={keyLabel(name)} empty={optionLabel(key.default)} />;
   };

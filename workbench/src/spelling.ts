@@ -89,7 +89,9 @@ export class Translator {
     if (Array.isArray(written)) return written.map((item) => this.read(item, syntax.item ?? syntax));
 
     const keys = this.readKeys(Object.keys(written), syntax);
-    return Object.fromEntries(keys.map(([key, name]) => [name, this.read(written[key] ?? "", getInnerSyntax(syntax, name))]));
+    return Object.fromEntries(
+      keys.map(([key, name]) => [name, this.read(written[key] ?? "", getInnerSyntax(syntax, name))]),
+    );
   }
 
   /** Pair each written key with its name. Of two spellings of one key, the second stays as it is: Python reports it. */
