@@ -6,6 +6,7 @@ variants, and today's names for checks and plugins.
 
 import csv
 import json
+import re
 
 import pytest
 
@@ -15,7 +16,7 @@ from ipchain.report.comparison.folder import read_comparison
 from ipchain.report.data.run import RunData
 from ipchain.report.migration.documents import Migration
 from ipchain.report.migration.first_release import find_invariant_in_requirement
-from ipchain.report.migration.names import Names, has_old_names
+from ipchain.report.migration.names import INVARIANTS, METRICS, Names, has_old_names
 from ipchain.report.result_folder import ResultFolder
 from ipchain.report.run_folder import read_run, read_summary
 from ipchain.version import VERSION
@@ -173,3 +174,17 @@ def test_the_commands_read_such_a_folder_and_leave_its_files(runs, name, tmp_pat
     assert {"commit_latency.max", "own-commit_latency.max"} <= set(columns)
     assert not any("time_to_final" in column for column in columns)
     assert read_files(runs / name) == files
+
+
+@pytest.mark.slow
+def test_a_new_result_has_the_names_that_the_terminal_prints(tmp_path):
+    (tmp_path / "new.ipchain.yaml").write_text("ipchain: 1\noffices: 3\nduration: 3 s\nload: {rate: 2/s, until: 2 s}\n")
+    output = ipchain("run", "new.ipchain.yaml", "-vv", cwd=tmp_path).out
+    files = read_files(tmp_path / "runs/new-1")
+
+    summary = json.loads(files[tmp_path / "runs/new-1/summary.json"])
+    names = [check["id"] for check in summary["checks"]] + [m["name"] for m in summary["metrics"] if m["stats"]]
+    assert {"agreement", "commit_latency"} <= set(names)
+    assert [name for name in names if name not in output] == []
+    old_ids = re.compile(rf"\b({'|'.join((*METRICS, *INVARIANTS))})\b".encode())
+    assert [path.name for path, content in files.items() if old_ids.search(content)] == []

@@ -53,6 +53,7 @@ class Migration:
             "dossier.json": self._list_page_changes(),
             "ledgers.json": (*nest("summary", summary), *self._list_page_changes()),
             "comparison.json": (*nest("summary", comparison), *self._list_comparison_page_changes()),
+            "advice.json": _list_advice_changes(),
             "records.jsonl": self._list_record_changes(),
         }
 
@@ -250,6 +251,18 @@ class Migration:
             ("replies.*", self._convert_question),
             ("undecided", rename_metrics),
         )
+
+
+def _list_advice_changes() -> Changes:
+    row = (
+        ("rule", convert_keys(rename_rule_key)),
+        ("settings", partial(rename_fields, heartbeat="heartbeat_interval", relay_again="resend_timeout")),
+    )
+    return (
+        *nest("register.rows.*", row),
+        *nest("decisions.rows.*", row),
+        ("voters", partial(rename_fields, open_for_us="voting_period_us")),
+    )
 
 
 # ---- forms --------------------------------------------------------------------------------------
