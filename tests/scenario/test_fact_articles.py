@@ -159,17 +159,16 @@ expect:
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(
     ("edition", "language", "said"),
     [
         (EDITIONS[-1], "en", "35 U.S.C. § 261</cite>, "),
+        (EDITIONS[-1], "zh", "35 U.S.C. § 261</cite>"),
         (
-            law("US", transfer__effect="third_party"),
+            law("US", transfer__effect_by_kind__patent="third_party"),
             "en",
-            "made for a test</cite> (no provision cited) (trade mark law; ",
+            "made for a test</cite> (no provision cited)",
         ),
-        (law("US", transfer__effect="third_party"), "zh", "\uff08此为关于商标的规定"),
     ],
 )
 def test_the_report_cites_the_article_for_the_sale_of_a_patent(tmp_path, monkeypatch, edition, language, said):
