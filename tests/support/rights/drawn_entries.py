@@ -75,7 +75,8 @@ def drawn_act(harness, draw):
             # `Watch` knows only parts that are independent of each other; `periods_harness` draws the treaty routes.
             return Extend(right, draw.sample(OFFICES, 1 + draw.below(3)), "direct")
         case "answer":
-            return Answer(right, draw.happens(4, 5), "kind-not-kept")
+            waiting = [name for name in rights if harness.registers.right(name).pending_designations]
+            return Answer(draw.choose(waiting or [right]), draw.happens(4, 5), "kind-not-kept")
         case "assign":
             goods = draw.sample(view.nice_classes, draw.below(len(view.nice_classes) + 1))
             share = draw.choose(((1, 1), (1, 2), (1, 3), view.owners[0][1:]))
