@@ -179,7 +179,7 @@ def test_the_commands_read_such_a_folder_and_leave_its_files(runs, name, tmp_pat
 @pytest.mark.slow
 def test_a_new_result_has_the_names_that_the_terminal_prints(tmp_path):
     (tmp_path / "new.ipchain.yaml").write_text("ipchain: 1\noffices: 3\nduration: 3 s\nload: {rate: 2/s, until: 2 s}\n")
-    output = ipchain("run", "new.ipchain.yaml", "-vv", cwd=tmp_path).out
+    output = ipchain("run", "new.ipchain.yaml", "-vv", cwd=tmp_path).out + ipchain("list", "metrics", cwd=tmp_path).out
     files = read_files(tmp_path / "runs/new-1")
 
     summary = json.loads(files[tmp_path / "runs/new-1/summary.json"])
