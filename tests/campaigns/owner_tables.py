@@ -195,11 +195,11 @@ def count_years(first_day, last_day):
     return last_day.year - first_day.year - is_before_anniversary
 
 
-def find_differences(family, seed, mode, **settings):
-    """Run a story, and return its differences from the table by place. `settings` are further keys of the scenario."""
+def find_differences(family, seed, mode):
+    """Run a story, and return its differences from the table by place."""
     story = Story(family, seed)
     with tempfile.TemporaryDirectory() as folder:
-        run = Run(story, story.build_scenario(mode) | settings, folder)
+        run = Run(story, story.build_scenario(mode), folder)
         differences = {place: list(compare(run)) for place, compare in PLACES.items()}
     return {place: found for place, found in differences.items() if found}
 
@@ -209,19 +209,17 @@ def main():
     parser.add_argument("--seeds", default="1-8", metavar="A-B")
     parser.add_argument("--families", default=",".join(FAMILIES))
     parser.add_argument("--modes", default=",".join(MODES))
-    parser.add_argument("--law", help="the edition; by default the newest")
     parser.add_argument("--keep", type=Path, help="write the scenario of each wrong run into this folder")
     arguments = parser.parse_args()
     first, _, last = arguments.seeds.partition("-")
     seeds = range(int(first), int(last or first) + 1)
     runs = list(itertools.product(arguments.families.split(","), seeds, arguments.modes.split(",")))
-    settings = {"law": arguments.law} if arguments.law else {}
 
     wrong_runs = 0
     wrong_by_place = Counter()
     for family, seed, mode in runs:
         try:
-            differences = find_differences(family, seed, mode, **settings)
+            differences = find_differences(family, seed, mode)
         except Exception as error:  # noqa: BLE001 - a crash is one wrong run, and the search goes on
             differences = {"error": [repr(error)]}
         if not differences:
@@ -231,7 +229,7 @@ def main():
         wrong_by_place.update(differences.keys())
         print(family, seed, mode, {place: found[:3] for place, found in differences.items()}, flush=True)
         if arguments.keep:
-            scenario = Story(family, seed).build_scenario(mode) | settings
+            scenario = Story(family, seed).build_scenario(mode)
             arguments.keep.mkdir(parents=True, exist_ok=True)
             path = arguments.keep / f"{family}-{seed}-{mode}.ipchain.yaml"
             path.write_text(json.dumps(scenario, indent=1), encoding="utf-8")

@@ -1,6 +1,6 @@
 """Hold the registers' count of terms against the expiry dates that EUIPO states for real marks.
 
-    python -m tests.campaigns.real_terms FOLDER [--law 2026-12]
+    python -m tests.campaigns.real_terms FOLDER
 
 FOLDER holds EUIPO's XML files of trade marks, one for each mark. Each mark with an expiry date is filed anew on its
 filing day, and renewed on the last day of each term, up to the one that the office states. That day must be the last
@@ -30,9 +30,9 @@ def stated(text, element):
     return found and date.fromisoformat(found[1])
 
 
-def played(law, filed_on, expiry):
+def played(filed_on, expiry):
     """The last day of the term that is nearest to the stated expiry, and the renewals that led to it."""
-    registers = Registers(load_profiles_under(law, ["EM"]))
+    registers = Registers(load_profiles_under(NEWEST_EDITION, ["EM"]))
 
     def enter(number, day, action):
         body = encode(Transaction("EM", number, day.toordinal(), str(number), *encode_action(action)))
@@ -53,14 +53,13 @@ def played(law, filed_on, expiry):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("folder", type=Path)
-    parser.add_argument("--law", default=NEWEST_EDITION)
     asked = parser.parse_args()
     counts = Counter()
     for file in sorted(asked.folder.rglob("*.xml")):
         text = file.read_text(encoding="utf-8")
         filed_on, expiry = stated(text, "ApplicationDate"), stated(text, "ExpiryDate")
         if filed_on and expiry:
-            last_day, renewals = played(asked.law, filed_on, expiry)
+            last_day, renewals = played(filed_on, expiry)
             counts.update(marks=1, equal=last_day == expiry, renewals=renewals > 0, weekend=expiry.weekday() > 4)
             if last_day != expiry:
                 print(f"{file.name}: filed {filed_on}; EUIPO states {expiry}, the register {last_day}")

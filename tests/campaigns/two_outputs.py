@@ -2,7 +2,7 @@
 
     python -m tests.campaigns.two_outputs main --quick                 # main against this checkout
     python -m tests.campaigns.two_outputs main --only cable-cut liars --kinds pages terminal
-    python -m tests.campaigns.two_outputs OLD NEW --law 2026-12        # everything, under one law
+    python -m tests.campaigns.two_outputs OLD NEW                      # everything
 
 Both sides play the scenario files of the older side, comparisons with two seeds. Output is compared byte for byte,
 except for the version and wall times. Pages are compared as a sequence of tags and texts, in both languages and for
@@ -91,7 +91,7 @@ def digest(*folders):
     return whole.hexdigest()[:16]
 
 
-def cases(scenarios, law, schedules):
+def cases(scenarios, schedules):
     """What a side needs to make each case, by its name."""
     files = {
         file.name.partition(".")[0]: file
@@ -105,15 +105,13 @@ def cases(scenarios, law, schedules):
         name: {
             "stages": ["run", "pages", "tables"],
             **inputs,
-            "words": [paths[scenario], *options.split(), *(["--set", f"law={law}"] if law else [])],
+            "words": [paths[scenario], *options.split()],
         }
         for name, (scenario, options) in (plain | VARIANTS).items()
         if scenario in paths
     }
     found["reference"] = {"stages": ["reference"]}
-    return found | {
-        model: {"stages": ["schedules"], "model": model, "count": schedules, "law": law} for model in MODELS
-    }
+    return found | {model: {"stages": ["schedules"], "model": model, "count": schedules} for model in MODELS}
 
 
 def outputs(tree, scenarios, chosen, stages, cache):
@@ -196,7 +194,6 @@ def arguments():
         "--only", nargs="+", metavar="CASE", help=f"scenarios, {', '.join(VARIANTS)}, reference, or models"
     )
     parser.add_argument("--kinds", nargs="+", choices=KINDS, default=list(KINDS))
-    parser.add_argument("--law", help="play both sides under this edition of the law")
     parser.add_argument("--scenarios", metavar="SIDE", help="take the scenario files of this commit or checkout")
     parser.add_argument("--schedules", type=int, default=200, help="how many are drawn for each model")
     parser.add_argument("--attributes", action="store_true", help="also compare attributes, styles and scripts")
@@ -210,7 +207,7 @@ def main():
     asked = parser.parse_args()
     cache = asked.cache.resolve()
     scenarios = checkout(asked.scenarios or asked.old, cache) / "scenarios"
-    known = cases(scenarios, asked.law, asked.schedules)
+    known = cases(scenarios, asked.schedules)
     names = [*(QUICK if asked.quick else ()), *(asked.only or ())] or list(known)
     if unknown := [name for name in names if name not in known]:
         parser.error(f"no such case: {', '.join(unknown)}; there are {', '.join(known)}")

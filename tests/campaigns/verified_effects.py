@@ -1,11 +1,10 @@
 """Count how well the effects of assignments and licences are sourced, for marks and patents.
 
-python -m tests.campaigns.verified_effects [EDITION ...]
+python -m tests.campaigns.verified_effects
 
 There is one effect for each office with a territory, each of the two kinds that it registers, and each dealing.
 """
 
-import sys
 from collections import Counter
 
 from ipchain.rights.clauses import NEWEST_EDITION
@@ -25,11 +24,11 @@ def grade_fact(fact):
     return fact.confidence.value
 
 
-def count_effects(edition):
+def count_effects():
     offices = [office for office in list_offices_with_file() if office != INTERNATIONAL_BUREAU]
     return Counter(
         grade_fact(profile.fact(path, kind))
-        for profile in load_profiles_under(edition, offices).values()
+        for profile in load_profiles_under(NEWEST_EDITION, offices).values()
         for kind in (Kind.TRADE_MARK, Kind.PATENT)
         if kind in profile.kinds
         for path in ("transfer.effect", "licence.effect")
@@ -37,6 +36,5 @@ def count_effects(edition):
 
 
 if __name__ == "__main__":
-    for edition in sys.argv[1:] or [NEWEST_EDITION]:
-        counts = count_effects(edition)
-        print(f"{edition}: of {counts.total()} effects, " + ", ".join(f"{counts[grade]} {grade}" for grade in GRADES))
+    counts = count_effects()
+    print(f"of {counts.total()} effects, " + ", ".join(f"{counts[grade]} {grade}" for grade in GRADES))
