@@ -146,6 +146,6 @@ def test_the_sale_of_another_division_does_not_bar_the_licence_of_a_former_owner
     assert not map_violations(steps)
 
 
-def test_an_expectation_of_that_name_replaces_the_invariant():
+def test_an_expectation_of_that_name_does_not_replace_the_invariant():
     _, verdict = run_story([SALE], f"expect: [{{id: {NAME}, always: one-owner}}]\n")
-    assert not verdict.built_in
+    assert verdict.built_in
