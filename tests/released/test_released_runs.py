@@ -11,6 +11,7 @@ import pytest
 
 import ipchain
 from ipchain.cli.app import main
+from ipchain.scenario.own_names import OWN_PREFIX
 from tests.support.released.releases import RELEASED, unpack
 from tests.support.released.stored_runs import read_printed_json, read_results
 
@@ -40,6 +41,8 @@ RUNS_OF_0_8 = (
     "variants-without-compare-1",
 )
 RUNS = [("02b1c81b", "thief-1"), ("11b76aa3", "goods-1"), *(("733657130", name) for name in RUNS_OF_0_8)]
+RENAMED_CHECKS = {"durability": f"{OWN_PREFIX}durability"}
+"""An author's id that is now that of an invariant."""
 
 
 @pytest.fixture
@@ -70,6 +73,7 @@ def test_a_stored_run_opens_with_its_results_and_stays_unchanged(open_run, relea
     run = open_run(name, release)
     files = read_files(run)
     stored = read_json("results", f"{name}.json")
+    stored["own_checks"] = [[RENAMED_CHECKS.get(check, check), verdict] for check, verdict in stored["own_checks"]]
 
     assert read_results(run, stored["answers"]) == stored
     assert main(["report", str(run), "--output", "page.html"]) == 0

@@ -9,6 +9,7 @@ import msgspec
 
 from ipchain.rights.effect_events import build_effect_event
 from ipchain.scenario.driver.register_events import build_duty_event, build_items_event, build_life_cycle_event
+from ipchain.version import VERSION
 
 HORIZONS = (timedelta(0), timedelta(days=400), timedelta(days=4000))
 """After the ledger's last day: at once, when most periods have ended, and when a term has."""
@@ -38,7 +39,8 @@ def iter_office_answers(registers, office, day, entries):
     for right in registers.list_right_ids():
         if life := registers.build_status_history(right, office, day):
             yield build_life_cycle_event(life)
-            yield select_fields(life, "ranks_from", "route", "basis", "claim_failure_reason")
+            priority_date = life.ranks_from if VERSION == "0.8.0" else life.priority_date
+            yield {"ranks_from": priority_date} | select_fields(life, "route", "basis", "claim_failure_reason")
         yield {"curing_assignment": registers.find_curing_assignment(right, office, day)}
         yield from map(build_duty_event, registers.list_accounts(right, office, day))
         references = {act.reference for act in registers.list_family_dealings(right)}
