@@ -31,8 +31,8 @@ RELAY_MESSAGES: Final = frozenset({Relay, RelayProbe, RelayWanted})
 """The types of the messages that take entries to the mempools."""
 
 
-class Inquiry(Struct, frozen=True, array_like=True, tag=11):
-    """A read barrier: a request to confirm that the office's copy has all committed blocks. It creates no entry."""
+class ReadBarrier(Struct, frozen=True, array_like=True, tag=11):
+    """A request to confirm that the office's copy has all committed blocks. It creates no entry."""
 
 
 class BlockRecord(Struct, frozen=True, array_like=True, tag=110, gc=False):

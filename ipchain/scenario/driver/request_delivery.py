@@ -15,7 +15,8 @@ from ipchain.foundation.names import Micros, OfficeId
 from ipchain.identity.key_changes import KeyAct
 from ipchain.office.confidential_request import ConfidentialRequest
 from ipchain.office.mempool import MAX_BODY_BYTES
-from ipchain.office.state import ReadBarrier, Request, encode_request
+from ipchain.office.messages import ReadBarrier
+from ipchain.office.state import Request, encode_request
 from ipchain.scenario.completing.guarantees import changes_keys
 from ipchain.scenario.driver.host import Calendar, DriverHost
 from ipchain.scenario.driver.queries import RETRY_AFTER_US
