@@ -1,5 +1,6 @@
 """`ipchain run FOLDER`: plan a stored run or comparison again, and compare the result with the stored one."""
 
+import shlex
 from collections.abc import Iterator
 from fractions import Fraction
 from functools import cached_property
@@ -28,6 +29,7 @@ from ipchain.scenario.checking.single_seed import SINGLE_SEED_CODE, drop_single_
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
 from ipchain.simulator.plan import PlannedComparison, PlannedRun, RunSelection
+from ipchain.version import code_sha256
 
 
 class StoredRun:
@@ -72,9 +74,11 @@ class StoredRun:
             settings = replace(settings, speed="max" if speed == "max" else Fraction(speed))
 
         # A single change that the scenario does not list under `but_for` must have come from `--why`.
+        # A change to an older edition is the exception: the scenario has lost it.
         listed_changes = {change for question in list_questions(scenario) for change in question.but_for}
         causes = summary.answer.questions[0].but_for if summary.answer and summary.answer.questions else ()
-        if any(cause.change not in listed_changes and "+" not in cause.change for cause in causes):
+        unlisted_changes = {cause.change for cause in causes} - listed_changes
+        if any("+" not in change and not change.startswith("law=") for change in unlisted_changes):
             settings = replace(settings, searches_causes=True)
         if trace_count:
             settings = replace(settings, keep_trace="all")
@@ -92,6 +96,8 @@ class StoredRun:
             settings = replace(settings, keep_trace="all")
 
         command = self._files.read(COMPARISON_PAGE_DATA_FILE, msgspec.json.decode)["command"]
+        if self._provenance.code_sha256 != code_sha256():  # its author's file or flags may not load any more
+            command = shlex.join(("ipchain", "run", self._name)) + " --allow-code" * scenario.has_code
         selection = RunSelection(overrides=origin.overrides, allow_large=True)
         comparison = PlannedComparison(self._name, scenario, scenario.compare, cells, origin.seeds, selection, command)
         return RunBatch((), (comparison,), settings, self.compare_with_repetition, self._conclusion)
