@@ -249,14 +249,5 @@ def test_a_title_that_is_back_before_the_news_of_its_arrival_gets_a_new_version(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("file", sorted(INPUTS.glob("moves/*")), ids=lambda file: file.name)
-def test_a_move_that_once_raised_an_alarm_holds_and_is_decided(file):
-    result = run(file, keep_messages=False, measured=False)
-
-    assert broken(result) == {}
-    assert "out" in outcomes(result) or result.scenario.links[0].heard_within_us  # a link that sleeps owes no answer
-
-
-@pytest.mark.slow
 def test_a_relayer_does_not_try_an_expelled_office_again_and_again():
     assert play(variant_of("ledgers", (202165,))).broken == ()

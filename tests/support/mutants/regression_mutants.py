@@ -11,8 +11,11 @@ from ipchain.office.relay import RelayBatcher
 from ipchain.rights import challenges, judge, ranking, routes
 from ipchain.scenario.driver.new_store import StoreReplacement
 from ipchain.scenario.driver.queries import VoucherRound
+from ipchain.simulator.linked_ledgers.block_order import BlockEventOrderer
+from ipchain.simulator.linked_ledgers.lock_owner import HashLockOwner
+from ipchain.simulator.linked_ledgers.world import Ecosystem
 from ipchain.tools.search.shrinking.reproduction import CRASH
-from tests.support.mutants.mutant import Mutant, around, edited, put, together
+from tests.support.mutants.mutant import Mutant, around, does_nothing, edited, put, together
 
 
 def _undo(name, check, plant):
@@ -25,6 +28,14 @@ def _forget_when_it_asked(reset_quorum_check):
         leadership.previous_checked_beat = 0
 
     return reset
+
+
+def _let_lock_owner_pick(office):
+    """The owner neither skips an expelled office nor reacts to its refusal; either would hide the other bugs."""
+    return together(
+        edited(HashLockOwner._pick_next_office, "pick_writer(self._turn)", office),
+        put(HashLockOwner, "on_open_executed", does_nothing),
+    )
 
 
 MUTANTS = (
@@ -47,6 +58,11 @@ MUTANTS = (
     _undo("certificate-of-observer", "certificates-verify", edited(Certificates.__init__, "set(observers)", "set()")),
     _undo("certificate-during-key-change", "certificates-verify",
           edited(VoucherRound._on_checked, "self._renew is not None", "False")),
+    _undo("sale-in-the-block-of-arrival", "one-title", edited(BlockEventOrderer.push, " and not waiting:", ":")),
+    _undo("arrival-in-an-unwritten-block", "one-title",
+          edited(Ecosystem._record_final_titles, " if copy.height <= committed_height", "")),
+    _undo("lapsed-lock-expelled-office", "title-is-back", _let_lock_owner_pick("pick_free_office(self._tries)")),
+    _undo("secret-to-expelled-office", "one-title", _let_lock_owner_pick("pick_free_office(self._turn)")),
     _undo("title-decided-twice", "owner", put(ranking, "_is_title_decided_after_last_sale", lambda *_: False)),
     _undo("designated-court", "due-dates", edited(periods.find_refusal_period_end, "or office in book.courts", "")),
     _undo("designated-again", "register-rules",

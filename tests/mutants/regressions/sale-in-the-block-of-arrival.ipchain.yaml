@@ -1,6 +1,6 @@
 ipchain: 1
-title: Drawn move 465
-seed: 465
+title: A sale stands in the block in which the title arrives
+seed: 466
 duration: 31272 ms
 offices: {EM: {}, MT: {}, QM: {name: Meridia, near: EM}, JP: {}, KR: {}, QN: {name: Nordia, near: JP}}
 network: {delay: 10 ms}
@@ -20,3 +20,4 @@ faults:
   - {at: 8733 ms, for: 4200 ms, ledger: west, partition: {isolate: random 2}}
   - {after: out, reaches: taken, for: 13272 ms, ledger: east, partition: {isolate: random 2}}
   - {after: out, reaches: final, for: 8743 ms, relay: {link: bridge, what: repeating, relayers: 2}}
+expect: [{id: title-has-moved, outcome: {step: out, is: committed}}]
