@@ -21,6 +21,12 @@ def add_own_prefix(name: str, taken_names: Collection[str]) -> str:
     return own_name
 
 
+def map_written_names(written_names: Collection[str], loaded_names: Collection[str]) -> dict[str, str]:
+    """Map the author's names to those of the loaded scenario, where some have the prefix."""
+    own_names = {name: add_own_prefix(name, written_names) for name in written_names if name not in loaded_names}
+    return {name: own_names[name] if own_names.get(name) in loaded_names else name for name in written_names}
+
+
 def report_own_name(name: str, own_name: str, position: Position, report: ProblemReport) -> None:
     """Warn the author, whose scripts would find the built-in one under the written name."""
     report.add("W687", position, f"'{name}' is a built-in name, so results call yours '{own_name}'", "rename it")

@@ -81,6 +81,17 @@ def test_a_plugins_metric_is_kept_apart_from_the_built_in_one(runs):
     assert {tile.key: tile.failed_limit for tile in summary.tiles}["commit_latency"] == "nothing-lost"
 
 
+def test_a_name_that_its_author_began_with_own_leaves_the_built_in_one_alone(runs):
+    (run,) = read_comparison(runs / "own-words").runs
+    assert (run.figure("availability.mean"), run.figure("own-availability.mean")) == (1, 7)
+
+
+def test_a_run_of_several_ledgers_opens_although_a_check_has_the_name_of_an_invariant(runs):
+    run = read_run(runs / "own-ledgers-1")
+    assert [check.id for check in run.summary.checks if not check.built_in] == ["own-durability"]
+    assert [expectation.id for expectation in run.scenario.expect] == ["own-durability"]
+
+
 def test_a_comparison_keeps_its_cells_and_tells_an_expectation_from_the_invariant(runs):
     comparison = read_comparison(runs / "compared")
     page = ResultFolder(runs / "compared").json("data/comparison.json", ComparisonPageData)

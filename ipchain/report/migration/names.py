@@ -1,7 +1,7 @@
 """Today's name for each word that the releases up to 0.8.0 stored under another."""
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Final
@@ -14,7 +14,7 @@ from ipchain.problems import ScenarioError
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_all_cells, load_stored
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.own_names import OWN_PREFIX
+from ipchain.scenario.own_names import map_written_names
 from ipchain.scenario.reading.migration import repair_stored_text
 from ipchain.scenario.reading.translation import translate_override, translate_setting
 from ipchain.scenario.sections.guarantee_words import GUARANTEE_DESCRIPTIONS
@@ -129,17 +129,23 @@ def has_old_names(version: str) -> bool:
     return re.match(r"0\.[1-8]\.", version) is not None
 
 
-def find_names(summary: StoredChecks, read_scenario_text: Callable[[], ScenarioText], *, has_plugins: bool) -> Names:
+def find_names(
+    summary: StoredChecks, plugin_names: Collection[str], read_scenario_text: Callable[[], ScenarioText]
+) -> Names:
     """Find the author's names in a stored folder. Its scenario is loaded only if one of them may get a prefix."""
-    expectations = {check.id: check.id for check in summary.checks if not check.built_in}
-    if not has_plugins and expectations.keys().isdisjoint(GUARANTEE_DESCRIPTIONS):
-        return Names(expectations, {})
+    ids = [check.id for check in summary.checks if not check.built_in]
+    may_have_prefix = plugin_names or not GUARANTEE_DESCRIPTIONS.keys().isdisjoint(ids)
+    cells = (
+        _load_cells(replace(read_scenario_text(), allow_large=True, reads_holdings=False)) if may_have_prefix else ()
+    )
 
-    cells = _load_cells(replace(read_scenario_text(), allow_large=True, reads_holdings=False))
     plugins = [plugin for cell in cells for plugin in cell.plugins]
+    new_names = map_written_names(
+        plugin_names, {plugin.name for plugin in plugins if plugin.kind in {"check", "metric"}}
+    )
     return Names(
-        expectations | _map_prefixed(expectation.id for cell in cells for expectation in cell.expect),
-        _map_prefixed(plugin.name for plugin in plugins if plugin.kind in {"check", "metric"}),
+        map_written_names(ids, {expectation.id for cell in cells for expectation in cell.expect}),
+        {name: new_name for name, new_name in new_names.items() if new_name != name},
         has_protocol_plugin=any(plugin.kind == "protocol" for plugin in plugins),
     )
 
@@ -151,13 +157,6 @@ def _load_cells(text: ScenarioText) -> tuple[Scenario, ...]:
     with suppress(ScenarioError):
         return load_all_cells(load_stored(replace(text, source=repair_stored_text(text.source))), allow_large=True)
     return ()
-
-
-def _map_prefixed(loaded_names: Iterable[str]) -> dict[str, str]:
-    """Map the names that the author wrote to those that the loader has prefixed."""
-    names = set(loaded_names)
-    written_names = (name.removeprefix(OWN_PREFIX) for name in names)
-    return {name: OWN_PREFIX + name for name in written_names if name not in names}
 
 
 def rename_built_in(invariant: str) -> str:

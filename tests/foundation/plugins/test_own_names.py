@@ -8,6 +8,7 @@ import pytest
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
+from ipchain.consensus.pbft.core import PbftCore
 from ipchain.foundation.trace.events import Lied
 from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import load
@@ -30,6 +31,11 @@ def check(trace):
 def downtime(trace):
     """Our own count."""
     return [2, 4]
+
+
+def delay(transmission, rng):
+    """It takes a millisecond."""
+    return 1000
 
 
 class Silent:
@@ -59,6 +65,10 @@ def write_scenario(tmp_path, monkeypatch):
         return path
 
     return write
+
+
+def poisson(context):
+    return [1]
 
 
 def run_file(path):
@@ -112,6 +122,20 @@ def test_an_id_gets_the_prefix_only_if_two_checks_would_have_it(write_scenario, 
     assert {"durability", "liveness"} <= verdicts.keys()
 
 
+def test_an_id_gets_the_prefix_beside_several_ledgers(write_scenario):
+    path = write_scenario(
+        "ledgers: {a: {offices: [QM, QN]}, b: {offices: [QO, QP]}}\n"
+        "expect:\n"
+        "  - {id: durability, always: durability, ledger: b}\n"
+        "  - {id: agreement, always: agreement}\n"
+        "  - {id: own-durability, always: one-owner, ledger: a}\n"
+    )
+    scenario = load(path)
+
+    assert [expectation.id for expectation in scenario.expect] == ["own-own-durability", "agreement", "own-durability"]
+    assert [warning.code for warning in scenario.warnings].count("W687") == 1
+
+
 def test_a_synonym_still_names_the_invariant_whose_name_a_plugin_has(write_scenario):
     path = write_scenario("plugins: {agreement: {check: own.py:check}}\nexpect: [{id: mine, always: no-fork}]")
     assert index_verdicts(run_file(path))["mine"].finding is Finding.HOLDS
@@ -136,6 +160,26 @@ def test_a_metric_with_a_built_in_name_is_measured_beside_it(write_scenario, key
     assert result.finding is Finding.HOLDS
     assert (metrics[f"own-{name}"].stats["mean"], metrics[f"own-{name}"].definition) == (3, "Our own count.")
     assert "own.py" not in metrics[name].source
+
+
+@pytest.mark.parametrize(
+    ("name", "kind", "mention"),
+    [
+        ("Raft", "protocol: ipchain.consensus.pbft.core:PbftCore", "consensus: Raft"),
+        ("Uniform", "delay: own.py:delay", "network: {shape: Uniform}"),
+        ("front_run", "liar: own.py:Silent", "faults: [{at: 1 s, byzantine: {office: QN, behaviour: front_run}}]"),
+    ],
+)
+def test_the_name_of_a_plugin_is_not_corrected_to_the_built_in_spelling(write_scenario, name, kind, mention):
+    scenario = ipchain.load(write_scenario(f"plugins: {{{name}: {{{kind}}}}}\n{mention}"), allow_code=True)
+
+    assert scenario.resolved().count(f"own-{name}") > 1, "it is declared, and also used"
+    assert "W607" not in {warning.code for warning in scenario.warnings}
+
+
+def test_a_model_from_python_replaces_the_default_whose_name_it_has(write_scenario):
+    scenario = ipchain.load(write_scenario(""), models={"raft": PbftCore}, loads=[poisson]).value
+    assert (scenario.consensus.name, scenario.load[0].arrivals) == ("own-raft", "own-poisson")
 
 
 def test_a_question_in_the_file_is_about_the_plugin(write_scenario):
