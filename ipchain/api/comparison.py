@@ -323,7 +323,7 @@ class Comparison:
         """Estimate a statistic in each cell, as the mean and the median over its runs, with confidence intervals.
 
         Args:
-            figure: One of `figures`, by name or id: `"commit_latency.p95"`. If empty, all that the scenario lists under
+            figure: One of `figures`, such as `"commit_latency.p95"`. If empty, all that the scenario lists under
                 `compare.metrics` are estimated.
 
         Returns:
@@ -345,7 +345,7 @@ class Comparison:
         """Estimate each cell's mean difference from a baseline, paired by seed, with a confidence interval.
 
         Args:
-            figure: One of `figures`, by name or id: `"commit_latency.p95"`.
+            figure: One of `figures`, such as `"commit_latency.p95"`.
             baseline: The name of a cell, or values of some axes or swept paths. `{"consensus": "raft"}` or
                 `{"consensus.protocol": "raft"}` compares every cell with the one that differs from it in that alone. If
                 empty, it is the comparison's `baseline`.

@@ -6,6 +6,6 @@ from ipchain.scenario.sections.expectations import Always, Expectation
 
 
 def find_invariant_expectations(scenario: Scenario, invariant: str) -> list[Expectation]:
-    """Find the expectations that this invariant, given by name or id, holds or is violated."""
+    """Find the expectations that this invariant, given by its name or a synonym, holds or is violated."""
     checks = (Always(invariant), Always(to_id("invariant", invariant)))
     return [expectation for expectation in scenario.expect if expectation.check in checks]
