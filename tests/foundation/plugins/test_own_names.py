@@ -136,6 +136,14 @@ def test_an_id_gets_the_prefix_beside_several_ledgers(write_scenario):
     assert [warning.code for warning in scenario.warnings].count("W687") == 1
 
 
+def test_an_id_gets_the_prefix_if_other_options_have_the_built_in_check(write_scenario):
+    path = write_scenario(
+        f"expect: [{{id: agreement, violates: agreement, where: {{consensus: central}}}}]\n{COMPARED}"
+    )
+    cells = ipchain.load(path).cells.values()
+    assert [[expectation.id for expectation in cell.value.expect] for cell in cells] == [[], ["own-agreement"]]
+
+
 def test_a_synonym_still_names_the_invariant_whose_name_a_plugin_has(write_scenario):
     path = write_scenario("plugins: {agreement: {check: own.py:check}}\nexpect: [{id: mine, always: no-fork}]")
     assert index_verdicts(run_file(path))["mine"].finding is Finding.HOLDS
