@@ -5,7 +5,9 @@ from collections.abc import Iterator
 from fractions import Fraction
 from functools import cached_property
 from itertools import zip_longest
+from os.path import commonprefix
 from pathlib import Path
+from typing import Final
 
 import msgspec
 from msgspec.structs import replace
@@ -30,6 +32,8 @@ from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.model import Scenario
 from ipchain.simulator.plan import PlannedComparison, PlannedRun, RunSelection
 from ipchain.version import code_sha256
+
+_SHOWN_LENGTH: Final = 200
 
 
 class StoredRun:
@@ -131,7 +135,7 @@ class StoredRun:
             yield f"Repeated {self._name}: same trace hash, {new.trace_sha256}."
         else:
             yield f"Repeated {self._name}: the trace hash differs; was {old.trace_sha256}, is {new.trace_sha256}."
-            yield from _describe_first_difference(self._folder, folder)
+            yield from _describe_first_difference(self._files, folder)
 
         differences = self._find_differences(folder)
         yield from (f"  {difference.text()}" for difference in differences)
@@ -169,13 +173,22 @@ def _describe_build(provenance: Provenance) -> str:
     return f"ipchain {provenance.ipchain}, commit {commit}, code {provenance.code_sha256[:12]}"
 
 
-def _describe_first_difference(old_folder: Path, new_folder: Path) -> Iterator[str]:
+def _describe_first_difference(old_files: ResultFolder, new_folder: Path) -> Iterator[str]:
+    old_folder = old_files.path
     if not ((old_folder / EVENTS).is_file() and (new_folder / EVENTS).is_file()):
         return
     with (old_folder / EVENTS).open("rb") as old_events, (new_folder / EVENTS).open("rb") as new_events:
-        for number, (old_line, new_line) in enumerate(zip_longest(old_events, new_events, fillvalue=b"absent"), 1):
+        for number, (old_raw, new_raw) in enumerate(zip_longest(old_events, new_events, fillvalue=b"absent"), 1):
+            try:
+                old_line = old_files.migrate(EVENTS, old_raw).decode().strip()
+            except ValueError:  # a damaged line is shown as it is
+                old_line = old_raw.decode(errors="replace").strip()
+            new_line = new_raw.decode().strip()
             if old_line != new_line:
+                # Lines are long, so show the part in which they differ.
+                start = max(0, len(commonprefix((old_line, new_line))) - _SHOWN_LENGTH // 2)  # noqa: RUF071 - no paths
+                cut = "..." if start else ""
                 yield f"  First difference, line {number} of {EVENTS}:"
-                yield f"    was {old_line.decode(errors='replace').strip()[:200]}"
-                yield f"    is  {new_line.decode().strip()[:200]}"
+                yield f"    was {cut}{old_line[start : start + _SHOWN_LENGTH]}"
+                yield f"    is  {cut}{new_line[start : start + _SHOWN_LENGTH]}"
                 return
