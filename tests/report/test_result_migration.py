@@ -73,6 +73,13 @@ def test_each_check_has_its_own_id_and_that_of_the_stored_scenario(runs):
     assert (verdicts["own-agreement"], verdicts["agreement"]) == ("does-not-hold", "holds")
 
 
+def test_an_invariant_that_was_shown_under_its_old_id_gets_its_name(runs):
+    page = ResultFolder(runs / "names-1").json("data/dossier.json", RunData)
+
+    subjects = {check.id: check.values.subject.en for check in page.must_hold.checks if check.built_in}
+    assert (subjects["agreement"], subjects["durability"]) == ("agreement", "durability")
+
+
 def test_a_plugins_metric_is_kept_apart_from_the_built_in_one(runs):
     summary = read_summary(runs / "names-1")
 

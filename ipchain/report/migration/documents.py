@@ -166,8 +166,11 @@ class Migration:
         return (("key", Names({}, {}).rename_metric), ("failed_limit", self._names.rename_check))
 
     def _rename_check(self, check: JsonObject) -> JsonObject:
-        rename = rename_built_in if check["built_in"] else self._names.rename_check
-        return check | {"id": rename(check["id"])}
+        if not check["built_in"]:
+            return check | {"id": self._names.rename_check(check["id"])}
+        # An invariant was shown under its id if the author had taken its name.
+        subject = in_each_language("values.subject", Names({}, {}).rename_invariants_in_text)
+        return apply_changes((("id", rename_built_in), *subject), check)
 
     def _convert_question(self, question: JsonObject) -> JsonObject:
         """Convert a question with its answer: in a run, in a comparison, or in a record."""
