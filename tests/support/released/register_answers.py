@@ -18,7 +18,7 @@ VIEW_FIELDS = ("right", "owners", "licensees", "statuses", "owners_by_register",
 LAW_FIELDS = ("owners_in_law", "missing_for_owners", "contested_grants", "outside_scope")
 RANK_FIELDS = ("office", "reference", "result", "rival")
 EXTRACT_FIELDS = ("office", "right", "state", "state_since", "classes", "owners", "last_day", "ended_on", "remarks")
-ST96_FIELDS = ("published_on", "registered_on", "counts_last_day")
+ST96_FIELDS = ("published_on", "registered_on", "counts_last_day", "challenges")
 
 
 def select_fields(value, *names):
