@@ -8,6 +8,9 @@ from datetime import timedelta
 import msgspec
 
 from ipchain.rights.effect_events import build_effect_event
+from ipchain.rights.law import build_office_law
+from ipchain.rights.periods import find_opposition_period, find_priority_period, find_renewal_period
+from ipchain.rights.scope import find_treaty_limit
 from ipchain.scenario.driver.register_events import build_duty_event, build_items_event, build_life_cycle_event
 from ipchain.version import VERSION
 
@@ -23,6 +26,20 @@ ST96_FIELDS = ("published_on", "registered_on", "counts_last_day", "challenges")
 
 def select_fields(value, *names):
     return {name: getattr(value, name) for name in names}
+
+
+def describe_limits(right, profile, day):
+    """Give the treaty that may put the right outside the scope at an office, and the last days of its periods there."""
+    law = build_office_law(profile)
+    periods = []
+    if right.kind in law.kinds and (part := right.find_part(law.office, day)):
+        periods = [
+            find_priority_period(right.kind, part.filed_on, right.kind, law),
+            find_opposition_period(right.kind, part, law),
+            find_renewal_period(right.kind, part, law),
+        ]
+    last_days = [period and period.last_day for period in periods]
+    return {"treaty_limit": find_treaty_limit(right, law.office, profile, day), "last_days": last_days}
 
 
 def iter_office_answers(registers, office, day, entries):
@@ -41,7 +58,8 @@ def iter_office_answers(registers, office, day, entries):
             yield build_life_cycle_event(life)
             priority_date = life.ranks_from if VERSION == "0.8.0" else life.priority_date
             yield {"ranks_from": priority_date} | select_fields(life, "route", "basis", "claim_failure_reason")
-        yield {"curing_assignment": registers.find_curing_assignment(right, office, day)}
+        limits = describe_limits(registers.right(right), registers.profiles[office], day)
+        yield {"curing_assignment": registers.find_curing_assignment(right, office, day)} | limits
         yield from map(build_duty_event, registers.list_accounts(right, office, day))
         references = {act.reference for act in registers.list_family_dealings(right)}
         for notice in registers.list_notices(right, office, day, references):
