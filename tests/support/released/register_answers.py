@@ -81,7 +81,16 @@ def iter_answers(registers, entries):
             yield from iter_office_answers(registers, office, day, entries)
 
 
+def fill_defaults(answer):
+    """Add the keys that an event omits. Otherwise a changed default value would pass as a gained key."""
+    if not isinstance(answer, msgspec.Struct):
+        return answer
+    values = dict(zip(answer.__struct_encode_fields__, msgspec.structs.astuple(answer), strict=True))
+    return values | msgspec.to_builtins(answer)
+
+
 def list_answers(registers, batches):
     """List the effects, owners, states, accounts and outdated certificates of registers that executed these batches."""
     entries = [entry for batch in batches for entry in batch.entries]
-    return msgspec.json.decode(msgspec.json.encode(list(iter_answers(registers, entries))))
+    answers = list(map(fill_defaults, iter_answers(registers, entries)))
+    return msgspec.json.decode(msgspec.json.encode(answers))
