@@ -21,6 +21,7 @@ VIEW_FIELDS = ("right", "owners", "licensees", "statuses", "owners_by_register",
 LAW_FIELDS = ("owners_in_law", "missing_for_owners", "contested_grants", "outside_scope")
 RANK_FIELDS = ("office", "reference", "result", "rival")
 EXTRACT_FIELDS = ("office", "right", "state", "state_since", "classes", "owners", "last_day", "ended_on", "remarks")
+RECEIPT_FIELDS = ("right", "rights", "holdings")
 ST96_FIELDS = ("published_on", "registered_on", "counts_last_day", "challenges")
 
 
@@ -89,8 +90,9 @@ def fill_defaults(answer):
     return values | msgspec.to_builtins(answer)
 
 
-def list_answers(registers, batches):
+def list_answers(registers, batches, receipts):
     """List the effects, owners, states, accounts and outdated certificates of registers that executed these batches."""
     entries = [entry for batch in batches for entry in batch.entries]
     answers = list(map(fill_defaults, iter_answers(registers, entries)))
+    answers[0]["receipts"] = [select_fields(receipt, *RECEIPT_FIELDS) for receipt in receipts]
     return msgspec.json.decode(msgspec.json.encode(answers))

@@ -96,8 +96,9 @@ def find_divergence(scenario, name, ledger):
     state = build_genesis_state(scenario, "ideal", name, ledger.office, SharedExecutions())
     decided = DecidedBlocks()
     head = b""
+    receipts = []
     for height, (batch, state_root) in enumerate(ledger.blocks, 1):
-        state.apply(height, batch, decided)
+        receipts += state.apply(height, batch, decided)[0]
         if state.root != state_root:
             return f"block {height} has another state root"
         head = decided.extend(batch, state_root, None).header.digest
@@ -105,7 +106,8 @@ def find_divergence(scenario, name, ledger):
         return "the last block has another hash"
     if ledger.answers is None:
         return None
-    return find_changed_answer(ledger.answers, list_answers(state.registers, (batch for batch, _ in ledger.blocks)))
+    answers = list_answers(state.registers, (batch for batch, _ in ledger.blocks), receipts)
+    return find_changed_answer(ledger.answers, answers)
 
 
 def find_divergences(scenarios):
