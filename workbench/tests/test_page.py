@@ -10,6 +10,7 @@ import ipchain
 from ipchain.node.keys import build_consortium, make_keys
 from ipchain.node.keys.consortium import format_consortium
 from ipchain.scenario.files import find_scenario, list_shipped_needs, list_shipped_scenarios
+from ipchain.scenario.reading.editions import remove_editions
 from tests.support.paths import ROOT
 from tests.support.workbench.checks import (
     accessibility_findings,
@@ -330,7 +331,7 @@ def test_a_link_of_a_release_opens_and_has_its_native_answer(user):
     user.see(".question")
     user.answer()
 
-    native = ipchain.run(ipchain.load_text(stored["text"], stored["name"]))
+    native = ipchain.run(ipchain.load_text(remove_editions(stored["text"]), stored["name"]))
     assert user.run("() => document.querySelector('.because code').textContent") == native.trace_hash
 
 

@@ -124,7 +124,8 @@ def unpack(address):
 @pytest.mark.parametrize("is_link", [True, False], ids=["link", "stored"])
 def test_an_older_edition_is_removed_when_a_scenario_opens(new_browser, is_link):
     older = f"{SMALL}law: 2027-01\n"
-    store = f"localStorage.setItem(`ipchain:${{location.pathname}}:story:theirs`, {json.dumps(older)});"
+    set_item = f"localStorage.setItem(`ipchain:${{location.pathname}}:story:theirs`, {json.dumps(older)});"
+    store = f"if (window === top && location.protocol !== 'about:') {set_item}"  # other documents have no storage
     tab = new_browser("")(link(older)) if is_link else new_browser(store)("theirs")
 
     sentence = tab.run("() => SITE.words.en.page['older-edition']").format(edition=NEWEST_EDITION)

@@ -101,7 +101,7 @@ def _find_causes(
             change = tester.parse_change(change_text)
             if not change.is_empty:
                 trials.append(tester.test_change(change))
-        except InvalidChange:  # `answers.central` is not validated when the scenario is loaded
+        except InvalidChange:  # the changes of a stored scenario are not validated when it is loaded
             sentence = as_sentence(_but_for_clause("unplayable", change=change_text))
             invalid_changes.append(Cause(change=change_text, finding="unknown", value=None, said=sentence))
 
