@@ -106,6 +106,13 @@ def test_a_stored_comparison_opens_with_answers_in_a_trial():
     assert [cell.consensus.protocol for cell in load_all_cells(scenario)] == ["raft", "hub"]
 
 
+@pytest.mark.slow
+def test_a_stored_comparison_that_varied_answers_keeps_its_cells():
+    variants = "variants: {answers: {a: {check: kept}, b: {check: kept}}}\n"
+    scenario = open_stored(KEPT + variants + "compare: {axes: {answers: [a, b]}, baseline: {answers: b}}")
+    assert [cell.cell[0][1] for cell in load_all_cells(scenario)] == ["a", "b"]
+
+
 def test_a_statistic_of_a_single_value_is_refused_but_opens_when_stored():
     _, (problem,) = read(ANY_STATISTIC)
 
