@@ -195,7 +195,7 @@ def test_another_model_drops_the_settings_of_the_written_one():
     ("override", "code", "column", "length"),
     [
         ("extends=healthy", "E209", 1, 7),
-        ("consensus.protocol=pbft", "E601", 17, 4),
+        ("consensus.protocol=pbft", "E601", 20, 4),
         ("consensus.modell=raft", "E201", 1, 16),
         ("seed=abc", "E301", 6, 3),
         ("duration=2", "E303", 10, 1),
