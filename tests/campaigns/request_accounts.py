@@ -135,7 +135,7 @@ def read_outputs(scenario, result, runs):
 
     return {
         "terminal": parse_measures_table(terminal),
-        "Markdown": parse_account((folder / "summary.md").read_text("utf-8")),
+        "Markdown": parse_account((folder / "summary.md").read_text("utf-8").replace(" | ", " ")),
         "HTML": parse_account(result.report("en", reader="researcher").html),
         "JSON": json.loads((folder / "summary.json").read_text("utf-8"))["requests"],
         "Python": asdict(result.request_counts),

@@ -269,7 +269,7 @@ def test_the_status_of_what_was_not_sold_names_neither_a_sold_class_nor_a_loss()
     steps = (UK_CLASS, step("2030-02-05", "surrender", "GB", "by: Bob"))
     clauses = list(iter_clauses(answer_status(read_facts(*steps), Question("status", right="nova")).answer))
 
-    assert [dict(clause.facts)["classes"] for clause in clauses if clause.key.endswith("classes")] == [(9,), (25,)]
+    assert [dict(clause.arguments)["classes"] for clause in clauses if clause.key.endswith("classes")] == [(9,), (25,)]
 
 
 def test_a_licensee_of_a_divided_mark_is_named_only_where_it_has_a_licence():

@@ -28,7 +28,6 @@ from ipchain.foundation.trace import (
     OfficeStarted,
     OfficeStopped,
 )
-from ipchain.rights.clauses import EDITION_2026
 from ipchain.simulator import runner
 from tests.support.mutants.mutant import edited
 
@@ -245,18 +244,16 @@ RECOGNITION = "at: 30 s, recognise: {entry_of: licence, at_office: JP}"
 
 
 @pytest.mark.parametrize(
-    ("acts", "law", "expected"),
+    ("acts", "expected"),
     [
-        ((), None, ()),
-        ((SALE.replace("5 s", "20 s"),), None, (DELAY_US,)),
-        ((FOREIGN_LICENCE,), None, (DELAY_US,)),
-        ((FOREIGN_LICENCE,), EDITION_2026, ()),  # under this edition, only a recognition sends it
-        ((FOREIGN_LICENCE, RECOGNITION), EDITION_2026, (DELAY_US,)),
+        ((), ()),
+        ((SALE.replace("5 s", "20 s"),), (DELAY_US,)),
+        ((FOREIGN_LICENCE,), (DELAY_US,)),
+        ((FOREIGN_LICENCE, RECOGNITION), (DELAY_US,)),
     ],
 )
-def test_a_change_counts_on_the_ledger_at_which_it_arrives(acts, law, expected):
-    editions = (f"law={law}",) if law else ()
-    result = run(format_steps(EXTENSION, *acts), *editions, text=LEDGERS)
+def test_a_change_counts_on_the_ledger_at_which_it_arrives(acts, expected):
+    result = run(format_steps(EXTENSION, *acts), text=LEDGERS)
     assert measure(result.parts["east"]) == (expected, ())
 
 

@@ -28,6 +28,7 @@ from ipchain.simulator import runner
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.metrics.outcome_calibrations import CASES, FILES, HUB, LEDGERS, NO, UNKNOWN, Expected, write
 from tests.support.mutants.mutant import edited
+from tests.support.report.stored_runs import read_stored_facts
 
 pytestmark = pytest.mark.slow
 
@@ -311,10 +312,6 @@ BUGS = {
         "a licence that another ledger has recognised",
         edited(step_effects._apply_recognitions, "in recognitions:", "in ():"),
     ),
-    "a repetition has no effect": (
-        "a forwarded licence without the identity of its contract",
-        edited(step_effects.merge_step_effects, "(effects_by_step, scenario.steps)", "(effects_by_step, ())"),
-    ),
     "lost entries count": (
         "entries that every office has lost are ineffective",
         edited(FinalLedger.__init__, "not self._chain.issuperset(self._blocks.parents)", "False"),
@@ -336,6 +333,18 @@ def test_a_planted_bug_fails_its_calibration(monkeypatch, bug):
     plant(monkeypatch)
 
     assert not is_calibrated(name)
+
+
+def test_a_stored_licence_without_the_identity_of_its_contract_takes_the_effect_of_its_repetition(
+    monkeypatch, tmp_path
+):
+    def read_transactions():
+        return read_stored_facts("forwarded-2027-04", tmp_path).result.interoperability.outcomes.transactions
+
+    transactions = read_transactions()
+    edited(step_effects.merge_step_effects, "(effects_by_step, scenario.steps)", "(effects_by_step, ())")(monkeypatch)
+
+    assert read_transactions() != transactions
 
 
 def test_a_new_filing_does_not_hide_the_part_that_was_live_at_the_contract():
