@@ -3,11 +3,14 @@
 import re
 from functools import cache
 
+import msgspec
 import pytest
 from msgspec.structs import replace
 
 import ipchain
+from ipchain.report.data.legal import ActData
 from ipchain.report.data.run import collect_run_data
+from ipchain.report.migration.documents import _add_recordals
 from ipchain.report.page.glossary import build_glossary
 from ipchain.report.page.render import render_run_page
 from ipchain.report.page.sections import SECTIONS_FOR
@@ -94,7 +97,8 @@ def test_every_recordal_is_listed_and_none_is_denied_by_its_own_row():
 
 def test_an_older_run_names_the_one_recordal_that_it_stored():
     data = run_with()
-    acts = tuple(replace(act, recordals=()) for act in data.legal.acts)
+    stored_acts = (msgspec.json.decode(msgspec.json.encode(replace(act, recordals=()))) for act in data.legal.acts)
+    acts = msgspec.json.decode(msgspec.json.encode(list(map(_add_recordals, stored_acts))), type=tuple[ActData, ...])
     table = read_assignment(data=replace(data, legal=replace(data.legal, acts=acts)))
     assert table.before.endswith("Contract of 1 April 2027. Recorded at DPMA on 1 April 2027.")
 
