@@ -237,6 +237,8 @@ def spelt_keys():
     """A module of the page writes in the section of its own name."""
     found = set()
     for path in (*REPORT.rglob("*.py"), *TOOLS.glob("findings/**/*.py"), *TOOLS.glob("archive/*.py")):
+        if path.parent.name == "migration":  # its dotted words are names of files, and paths in them
+            continue
         section = SECTION_OF.get(f"{path.parent.name}/{path.stem}", path.stem if path.parent.name == "page" else "")
         found.update(keys_spelt_in(path.read_text(encoding="utf-8"), section))
     for path in TOOLS.glob("advice/**/*.py"):
