@@ -37,7 +37,7 @@ function showCopy(html: string, openFolds: unknown[]): () => void {
   const { body } = new DOMParser().parseFromString(html.replace(STYLE, ""), "text/html");
   for (const element of body.querySelectorAll(ACTIVE_ELEMENTS)) element.remove();
   body.querySelectorAll("details").forEach((fold, i) => {
-    fold.open = fold.matches(".on-paper") || Boolean(openFolds[i] ?? fold.open);
+    fold.open = !fold.matches(".on-screen") || Boolean(openFolds[i] ?? fold.open);
   });
 
   const pageSheets = [...document.styleSheets];

@@ -30,7 +30,7 @@ def build_leadership_blocks(leaders: LeadershipData, words: Localizer) -> Iterat
     if len(leaders.periods) < leaders.period_count:
         note = words.say("charts.note_first_rows", shown=len(leaders.periods), of=leaders.period_count)
         periods.append(Paragraph(note, "note"))
-    yield Details(words.say("charts.leaders_title"), periods, "numbers")
+    yield Details(words.say("charts.leaders_title"), periods, "numbers on-screen")
 
 
 def _summarise_leadership(leaders: LeadershipData, words: Localizer) -> str:

@@ -165,12 +165,13 @@ class HtmlRenderer(Struct, frozen=True):
     def _draw_chart(self, chart: blocks.ChartBlock) -> str:
         finding = _build_element("p", _escape_text(chart.finding), id=f"{chart.id}-finding")
         numbers = (replace(chart.table, id=chart.id, caption=chart.title),)
+        fold = Details(self._look_up_text("page.numbers"), numbers, "numbers on-screen")
         title = (chart.title, " ", blocks.StyledText(chart.subtitle, "note")) if chart.subtitle else chart.title
         parts = (
             _build_element("figcaption", self._draw(Heading(title, f"{chart.id}-title")) + f"\n{finding}"),
             _build_element("div", _escape_text(chart.svg), "chart"),
             self._draw(Paragraph(chart.note, "note")),
-            self._draw(Details(self._look_up_text("page.numbers"), numbers, "numbers")) if chart.table.rows else "",
+            self._draw(fold) if chart.table.rows else "",
         )
         return _build_element("figure", "\n".join(parts), "figure", id=chart.id)
 

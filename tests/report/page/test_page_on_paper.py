@@ -1,4 +1,4 @@
-"""On paper, nothing covers the verdict, nothing is hidden in a scrolling box, and no sheet is left nearly empty."""
+"""On paper, nothing covers the verdict, nothing is hidden in a fold or a box, and no sheet is left nearly empty."""
 
 import pytest
 
@@ -23,6 +23,11 @@ CLIPPED_BOXES = """() => [...document.querySelectorAll("pre, .scroll")]
   .filter((box) => box.scrollHeight > box.clientHeight + 1 || (box.matches("pre") && box.scrollWidth > box.clientWidth))
   .map((box) => box.textContent.slice(0, 40))"""
 
+# A closed section is no empty heading, because its finding stands below it.
+EMPTY_HEADINGS = """() => [...document.querySelectorAll("details:not(.fold) > summary")]
+  .filter((summary) => summary.checkVisibility() && !summary.nextElementSibling.checkVisibility())
+  .map((summary) => summary.textContent)"""
+
 
 @pytest.fixture(scope="module")
 def browser():
@@ -35,6 +40,55 @@ def fork(tmp_path_factory):
     path = tmp_path_factory.mktemp("paper") / "report.html"
     path.write_text(ipchain.run("lying-office").report().html, encoding="utf-8")
     return path
+
+
+@pytest.fixture(scope="module")
+def sale(tmp_path_factory):
+    path = tmp_path_factory.mktemp("paper") / "report.html"
+    path.write_text(ipchain.run("cable-cut").report().html, encoding="utf-8")
+    return path
+
+
+@pytest.mark.parametrize("has_scripts", [True, False], ids=["scripts", "no-scripts"])
+def test_folded_reasons_are_printed(browser, sale, tmp_path, has_scripts):
+    with Reading(browser, sale, java_script_enabled=has_scripts) as reading:
+        reasons = reading.page.locator(".reasons details:not([open]) p").all_text_contents()
+        paper = printed(reading.page, tmp_path / "report.pdf")
+
+    assert reasons
+    assert [reason for reason in reasons if not paper.sheets_with(reason[:40])] == []
+
+
+def test_a_section_that_the_reader_opens_is_printed_without_empty_headings(browser, sale):
+    with Reading(browser, sale, viewport=PAPER) as reading:
+        reading.page.locator("#interop-heading").click()
+        assert reading.page.evaluate(EMPTY_HEADINGS)
+        reading.page.emulate_media(media="print")
+
+        assert reading.page.evaluate(EMPTY_HEADINGS) == []
+
+
+def test_opening_all_sections_opens_their_inner_folds(browser, sale):
+    with Reading(browser, sale) as reading:
+        reading.page.get_by_role("button", name="Open all sections").click()
+
+        assert reading.page.locator("#interop details.inner").count() > 3
+        assert reading.page.locator("details.inner:not([open]), .reasons details:not([open])").count() == 0
+
+
+def test_the_table_of_metrics_is_printed_whole_on_three_sheets(browser, sale, tmp_path):
+    with Reading(browser, sale) as reading:
+        reading.page.evaluate("""() => {
+          const table = document.querySelector("[aria-labelledby=metrics-caption]");
+          document.body.replaceChildren(table);
+        }""")
+        names = reading.page.locator("th code").all_text_contents()
+        paper = printed(reading.page, tmp_path / "metrics.pdf")
+
+    assert len(names) > 50
+    assert [name for name in names if not paper.sheets_with(name)] == []
+    assert len(paper.sheets) <= 3
+    assert paper.smallest >= 9
 
 
 def test_the_band_of_a_fork_ends_above_the_verdict(browser, fork):

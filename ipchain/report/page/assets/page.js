@@ -5,9 +5,10 @@
   const all = (query, within = document) => [...within.querySelectorAll(query)];
   for (const tools of all(".tools, [data-copy]")) tools.hidden = false;
 
-  const folds = all("details.fold");
   for (const button of all("[data-fold]")) {
-    button.addEventListener("click", () => { for (const fold of folds) fold.open = button.dataset.fold === "open"; });
+    const opens = button.dataset.fold === "open";
+    const folds = all(opens ? ".fold, details:not(.on-screen)" : ".fold");
+    button.addEventListener("click", () => { for (const fold of folds) fold.open = opens; });
   }
   const reveal = () => {
     const target = location.hash && document.getElementById(decodeURIComponent(location.hash.slice(1)));
@@ -19,7 +20,7 @@
   addEventListener("click", (event) => { if (event.target.closest("a")?.hash === location.hash) reveal(); });
   reveal();
   let closed = [];
-  addEventListener("beforeprint", () => { closed = all(".on-paper:not([open])"); for (const one of closed) one.open = true; });
+  addEventListener("beforeprint", () => { closed = all("details:not(.on-screen, [open])"); for (const one of closed) one.open = true; });
   addEventListener("afterprint", () => { for (const one of closed) one.open = false; });
 
   const filters = all("[data-filter]");

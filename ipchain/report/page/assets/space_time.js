@@ -393,7 +393,7 @@
   button(data.words.wider, function () { zoom(2); });
   button(data.words.reset, function () { show(data.first[0], data.first[1]); });
   panel.appendChild(bar);
-  var choices = html("details");
+  var choices = html("details", "on-screen");
   choices.appendChild(html("summary", "", data.words.which));
   panel.appendChild(choices);
   boxes(data.words.offices, data.offices.map(function (office, at) { return [at, office]; }), hiddenOffices);
