@@ -21,7 +21,8 @@ from ipchain.report import progress as progress_output
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.scenario_warnings import find_transport_warnings
 from ipchain.scenario import model
-from ipchain.scenario.loader import load_for_real_time, load_under_newest_law
+from ipchain.scenario.loader import load_for_real_time
+from ipchain.scenario.loading.stored import load_under_newest_law
 from ipchain.simulator import runner
 from ipchain.simulator.runner import Progress, Signatures
 from ipchain.simulator.transports import Transport

@@ -1,7 +1,7 @@
 """Refuse a scenario that uses a feature which the chosen tool, or a network of real offices, does not support."""
 
 from ipchain.errors import UsageError
-from ipchain.scenario.loader import parse_written_tree
+from ipchain.scenario.loading.trees import parse_written_tree
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.modes.table import refuse
 from ipchain.scenario.modes.uses import find_consortium_uses

@@ -19,7 +19,8 @@ from ipchain.problems import InvalidValue, Problem, ScenarioError, has_errors
 from ipchain.scenario.checking.ignored import build_ignored_override_warning, split_override_path
 from ipchain.scenario.checking.warning_codes import fails_strict, is_shown_with_run
 from ipchain.scenario.files import EXCLUSIONS_FOLDER, SUFFIX, names_a_folder
-from ipchain.scenario.loader import examine, load_all_cells
+from ipchain.scenario.loader import examine
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.modes.live import find_live_warnings
 from ipchain.scenario.modes.table import build_flag_use, refuse

@@ -11,7 +11,9 @@ from msgspec import Struct, msgpack
 
 from ipchain.foundation.child_processes import build_worker_command
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_cell, load_text, to_scenario_text
+from ipchain.scenario.loader import load_text
+from ipchain.scenario.loading.cells import load_cell
+from ipchain.scenario.loading.trees import to_scenario_text
 from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.simulator.runner import Result, Signatures, run_without_metrics
 

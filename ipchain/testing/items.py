@@ -23,7 +23,9 @@ from ipchain.report.provenance import format_command_for_summary
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import SUFFIX, CodeAccess
-from ipchain.scenario.loader import load, load_cell, to_scenario_text
+from ipchain.scenario.loader import load
+from ipchain.scenario.loading.cells import load_cell
+from ipchain.scenario.loading.trees import to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import Cell
 from ipchain.sentences.clauses import as_sentence

@@ -26,7 +26,8 @@ from ipchain.report.answers.compose import build_answer, build_draft
 from ipchain.report.answers.replies import reply_to
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.files import find_shipped_folder
-from ipchain.scenario.loader import load, load_all_cells
+from ipchain.scenario.loader import load
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
 from tests.support.answers.answer_oracle import falsehoods

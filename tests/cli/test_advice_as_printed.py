@@ -18,7 +18,7 @@ from ipchain.node.keys.consortium import encode_consortium
 from ipchain.node.local_network.folder import build_test_consortium
 from ipchain.node.local_network.state import read_state
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_stored
+from ipchain.scenario.loading.stored import load_stored
 from tests.support.cli.commands import HEALTHY, ipchain, write
 from tests.support.node.forked_command import Forked
 from tests.support.node.node_network import PATIENCE_S

@@ -11,7 +11,7 @@ import pytest
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.names import MINUTE, SECOND
-from ipchain.scenario.loader import load_all_cells
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.simulator.runner import run
 from tests.support.cli.commands import environment, write
 

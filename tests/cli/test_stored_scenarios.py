@@ -138,7 +138,7 @@ def test_a_comparison_with_a_confidential_text_cites_the_lines_of_the_authors_fi
 def test_a_dated_comparison_of_an_earlier_build_with_metrics_that_it_cannot_measure_is_reproduced(tmp_path):
     write(tmp_path, story=DATED + DATING)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("ipchain.scenario.loader.drop_continuous_metrics", lambda plan: plan)
+        patch.setattr("ipchain.scenario.loading.comparison.drop_continuous_metrics", lambda plan: plan)
         patch.setattr("ipchain.report.provenance.code_sha256", lambda: "0" * 64)
         _, files = run_and_archive(tmp_path, "story.ipchain.yaml")
     assert b"throughput" in files["runs/story/scenario.resolved.yaml"]

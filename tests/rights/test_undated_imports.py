@@ -19,7 +19,7 @@ from ipchain.rights.law import build_office_law
 from ipchain.rights.register_files.reading import read_register
 from ipchain.rights.register_files.records import Hints
 from ipchain.scenario.data.offices import load_profile
-from ipchain.scenario.loader import build_question
+from ipchain.scenario.loading.questions import build_question
 from ipchain.simulator.facts.run_facts import RunFacts
 
 HEADER = "Number,Owner,Mark,Class,Status,Filing date,Registration date,Expiry date\n"

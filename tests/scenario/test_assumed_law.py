@@ -17,7 +17,8 @@ from ipchain.scenario.completing.assumption_names import state_fact
 from ipchain.scenario.completing.law_points import find_law_point
 from ipchain.scenario.data.office_law import ALL_FACT_PATHS
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import load, load_all_cells, parse
+from ipchain.scenario.loader import load, parse
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.scenario.unsupported import refuse_for_real_offices
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.wording.sentences import pattern, wording

@@ -4,7 +4,8 @@ import pytest
 
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_all_cells, load_stored
+from ipchain.scenario.loading.cells import load_all_cells
+from ipchain.scenario.loading.stored import load_stored
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run

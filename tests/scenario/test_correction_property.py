@@ -5,8 +5,8 @@ from collections import Counter
 import pytest
 
 from ipchain.problems import Edit
-from ipchain.scenario import loader
 from ipchain.scenario.loader import parse
+from ipchain.scenario.loading import source
 from ipchain.scenario.reading import guesses
 from ipchain.scenario.reading.repair import rewrite_with_fixes
 from tests.support.scenario.mistyped_scenarios import BLOCK, FIRST_GUESS, FLOW, SCENARIOS, build_mutant
@@ -66,7 +66,7 @@ def test_each_correction_removes_its_problem_in_many_mutants(first_seed):
 
 
 def skip_verification(monkeypatch):
-    monkeypatch.setattr(loader, "verify_corrections", lambda problems, _: problems)
+    monkeypatch.setattr(source, "verify_corrections", lambda problems, _: problems)
 
 
 def list_corrected_errors(text):

@@ -5,7 +5,9 @@ import pytest
 import ipchain
 from ipchain.errors import UsageError
 from ipchain.foundation.trace import EntryExecuted
-from ipchain.scenario.loader import load_all_cells, parse, reread
+from ipchain.scenario.loader import parse
+from ipchain.scenario.loading.cells import load_all_cells
+from ipchain.scenario.loading.edits import reread
 
 FOUR_PROTOCOLS = """ipchain: 1
 title: Four protocols under the same load

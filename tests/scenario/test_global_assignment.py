@@ -7,7 +7,9 @@ import yaml
 
 from ipchain.report.answers.replies import reply_to
 from ipchain.scenario.files import find_scenario
-from ipchain.scenario.loader import build_question, load_all_cells, parse
+from ipchain.scenario.loader import parse
+from ipchain.scenario.loading.cells import load_all_cells
+from ipchain.scenario.loading.questions import build_question
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
 

@@ -5,7 +5,9 @@ import pytest
 from ipchain.problems import ScenarioError
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_all_cells, load_stored, load_under_newest_law, parse
+from ipchain.scenario.loader import parse
+from ipchain.scenario.loading.cells import load_all_cells
+from ipchain.scenario.loading.stored import load_stored, load_under_newest_law
 
 TEXT = """\
 ipchain: 1

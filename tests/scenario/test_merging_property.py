@@ -11,7 +11,9 @@ import pytest
 
 import ipchain
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import examine, load_all_cells, to_scenario_text
+from ipchain.scenario.loader import examine
+from ipchain.scenario.loading.cells import load_all_cells
+from ipchain.scenario.loading.trees import to_scenario_text
 from ipchain.scenario.reading import merging
 from ipchain.scenario.reading.long_forms import get_group_shape, to_long_form
 from ipchain.scenario.sections.consensus import CONSENSUS

@@ -3,7 +3,9 @@
 import pytest
 
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import examine, load_all_cells, load_stored, parse
+from ipchain.scenario.loader import examine, parse
+from ipchain.scenario.loading.cells import load_all_cells
+from ipchain.scenario.loading.stored import load_stored
 from ipchain.scenario.sections.questions import Question
 
 STORY = """\

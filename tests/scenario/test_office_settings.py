@@ -11,7 +11,8 @@ from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.scenario.completing.chance import is_free_of_chance
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import load, load_all_cells
+from ipchain.scenario.loader import load
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.scenario.timers import find_first_timeout
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run

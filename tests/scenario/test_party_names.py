@@ -6,7 +6,9 @@ import pytest
 
 from ipchain.cli.app import main
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import build_question, load, load_all_cells, parse
+from ipchain.scenario.loader import load, parse
+from ipchain.scenario.loading.cells import load_all_cells
+from ipchain.scenario.loading.questions import build_question
 
 pytestmark = pytest.mark.slow
 

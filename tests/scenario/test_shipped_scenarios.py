@@ -12,7 +12,8 @@ from ipchain.scenario.files import (
     list_shipped_scenarios,
     order_by_index,
 )
-from ipchain.scenario.loader import examine, load, load_all_cells
+from ipchain.scenario.loader import examine, load
+from ipchain.scenario.loading.cells import load_all_cells
 from tests.support.paths import ROOT
 
 NAMES = [name for name, _ in list_shipped_scenarios(with_large=True)]

@@ -5,7 +5,7 @@ import pytest
 from ipchain.scenario.describing.vote_forecast import forecast_votes
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_stored
+from ipchain.scenario.loading.stored import load_stored
 from ipchain.tools.advice.needs.reading import parse_needs
 from tests.support.scenario.dated_vote_files import find_error, load, write
 

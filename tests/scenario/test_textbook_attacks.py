@@ -12,7 +12,8 @@ from ipchain.foundation.trace.events import Lied
 from ipchain.scenario.changes import apply_change, parse_change
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.driver.random_faults import expand_random_faults
-from ipchain.scenario.loader import parse, reread
+from ipchain.scenario.loader import parse
+from ipchain.scenario.loading.edits import reread
 from ipchain.simulator.runner import run
 from tests.campaigns.attack_table import Cell, list_cells, observe_outcome
 from tests.support.scenario.applied_edits import load_valid

@@ -6,7 +6,9 @@ import ipchain
 from ipchain.cli.app import main
 from ipchain.problems import ScenarioError
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import ScenarioText, examine, load_all_cells, load_stored, parse
+from ipchain.scenario.loader import ScenarioText, examine, parse
+from ipchain.scenario.loading.cells import load_all_cells
+from ipchain.scenario.loading.stored import load_stored
 from ipchain.simulator.plan import RunSelection, plan_runs
 from ipchain.tools.workbench.loading import load_edited
 

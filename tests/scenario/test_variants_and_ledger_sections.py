@@ -6,7 +6,9 @@ import ipchain
 from ipchain.cli.app import main
 from ipchain.scenario.changes import parse_change
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import examine, load_all_cells, parse, reread
+from ipchain.scenario.loader import examine, parse
+from ipchain.scenario.loading.cells import load_all_cells
+from ipchain.scenario.loading.edits import reread
 from ipchain.simulator.plan import format_seeds, parse_seeds
 
 pytestmark = pytest.mark.slow

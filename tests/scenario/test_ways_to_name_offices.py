@@ -9,7 +9,8 @@ from ruamel.yaml import YAML
 import ipchain
 from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import load_all_cells, parse
+from ipchain.scenario.loader import parse
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.scenario.sections.faults import FAULT
 from ipchain.tools.workbench.syntax import describe_syntax
 

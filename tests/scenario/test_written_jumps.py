@@ -10,7 +10,7 @@ from ipchain.scenario.checking.step_dates import find_voting_days
 from ipchain.scenario.describing.vote_forecast import forecast_votes
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_stored
+from ipchain.scenario.loading.stored import load_stored
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
 from tests.support.scenario.dated_vote_files import find_error, load, write

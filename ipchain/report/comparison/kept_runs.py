@@ -16,7 +16,8 @@ from ipchain.report.folder import OTHER_RUNS_FOLDER, prepare_runs_folder
 from ipchain.report.provenance import Stopwatch
 from ipchain.report.run_files import write_run_folder
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_cell, to_scenario_text
+from ipchain.scenario.loading.cells import load_cell
+from ipchain.scenario.loading.trees import to_scenario_text
 from ipchain.scenario.sections.cells import CellCoordinates
 from ipchain.sentences.catalogue import Language
 from ipchain.simulator.comparisons.comparison import Comparison

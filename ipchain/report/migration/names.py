@@ -12,7 +12,8 @@ from msgspec.structs import replace
 from ipchain.foundation.vocabulary import to_id
 from ipchain.problems import ScenarioError
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_all_cells, load_stored
+from ipchain.scenario.loading.cells import load_all_cells
+from ipchain.scenario.loading.stored import load_stored
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.own_names import map_written_names
 from ipchain.scenario.reading.migration import repair_stored_text

@@ -4,7 +4,7 @@ from typing import Final, NamedTuple
 
 from ipchain.scenario.completing.assumption_names import assumed_clause
 from ipchain.scenario.completing.run_names import RunNames
-from ipchain.scenario.loader import parse_written_tree
+from ipchain.scenario.loading.trees import parse_written_tree
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.settings import Setting, iter_written_settings, strip_positions
 from ipchain.scenario.yaml.writing import YamlData

@@ -4,7 +4,8 @@ from dataclasses import replace
 
 from ipchain.problems import ScenarioError
 from ipchain.scenario.describing.writer import dump_runnable_yaml
-from ipchain.scenario.loader import load_text, to_scenario_text
+from ipchain.scenario.loader import load_text
+from ipchain.scenario.loading.trees import to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.editions import EDITABLE_HEADER, RESOLVED_HEADER
 

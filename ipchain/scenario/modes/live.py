@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 
 from ipchain.problems import Problem, in_order
-from ipchain.scenario.loader import read_cell_files
+from ipchain.scenario.loading.trees import read_cell_files
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.modes.table import Mode, Use, find_problems, get_cell
 from ipchain.scenario.modes.uses import find_process_uses, find_setting_uses

@@ -31,7 +31,9 @@ from ipchain.report.result_folder import DamagedRun, ResultFolder
 from ipchain.report.summary import Summary
 from ipchain.scenario.data.parsed_registers import decode_registers, list_register_files
 from ipchain.scenario.files import STORED_RERUN, ScenarioText
-from ipchain.scenario.loader import load_all_cells, load_cell, load_text, to_scenario_text
+from ipchain.scenario.loader import load_text
+from ipchain.scenario.loading.cells import load_all_cells, load_cell
+from ipchain.scenario.loading.trees import to_scenario_text
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.comparison import MAX_COMPARISON_RUNS
 from ipchain.sentences.catalogue import parse_language

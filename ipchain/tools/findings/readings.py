@@ -11,7 +11,7 @@ from ipchain.report.answers.causes import find_listed_causes
 from ipchain.report.answers.replies import reply_to
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.driver.gc_pause import gc_paused
-from ipchain.scenario.loader import build_question
+from ipchain.scenario.loading.questions import build_question
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.translation import translate_setting
 from ipchain.scenario.sections.questions import Question

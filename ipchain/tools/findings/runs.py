@@ -10,7 +10,8 @@ from msgspec.structs import replace
 
 from ipchain.errors import UsageError
 from ipchain.scenario.files import list_shipped_scenarios
-from ipchain.scenario.loader import load, load_all_cells
+from ipchain.scenario.loader import load
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.scenario.model import Scenario
 from ipchain.simulator.plan import format_seeds, parse_seeds
 from ipchain.tools.advice.needs.model import MODELS_BY_PREFERENCE

@@ -18,7 +18,7 @@ from ipchain.scenario.completing.law_points import LawPoint, find_law_point, gen
 from ipchain.scenario.data.assumed_law import ALL_OFFICES
 from ipchain.scenario.data.law_editions import resolve_facts
 from ipchain.scenario.data.office_law import find_fact_parser
-from ipchain.scenario.loader import parse_written_tree
+from ipchain.scenario.loading.trees import parse_written_tree
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.assume import ASSUME, FILE_KEY
 from ipchain.scenario.settings import iter_assumed_settings, strip_positions

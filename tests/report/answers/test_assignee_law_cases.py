@@ -4,7 +4,7 @@ import pytest
 
 from ipchain.report.answers.later_assignees import list_assignee_clauses
 from ipchain.report.answers.replies import reply_to
-from ipchain.scenario.loader import build_question
+from ipchain.scenario.loading.questions import build_question
 from tests.support.answers.national_cases import ELSEWHERE, MARK, PATENT, run_in
 from tests.support.answers.rival_dealings import MONTH, assign, find_falsehoods, license_to_cleo
 from tests.support.answers.step_runs import ask

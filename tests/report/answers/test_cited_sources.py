@@ -10,7 +10,7 @@ from ipchain.report.answers.grounds import find_traced_facts
 from ipchain.report.answers.replies import reply_to
 from ipchain.rights.grounds import Grounds
 from ipchain.rights.legal_profile import Confidence
-from ipchain.scenario.loader import build_question
+from ipchain.scenario.loading.questions import build_question
 from ipchain.sentences.sentence import iter_clauses
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.answers.dealing_stories import draw_dealing_story

@@ -13,7 +13,7 @@ from ipchain.report.answers.states import describe_right_state, list_parts_ended
 from ipchain.rights.legal_effect import EFFECT_REASONS
 from ipchain.rights.reasons import REASONS
 from ipchain.scenario.data.offices import list_offices_with_file
-from ipchain.scenario.loader import build_question
+from ipchain.scenario.loading.questions import build_question
 from ipchain.sentences.catalogue import load_section
 from ipchain.sentences.clauses import describe_reason_code
 from ipchain.sentences.reasons import REQUEST_REASONS

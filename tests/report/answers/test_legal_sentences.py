@@ -20,7 +20,9 @@ from ipchain.rights.clauses import NEWEST_EDITION
 from ipchain.rights.ruling import Refused
 from ipchain.scenario.checking.left_out import LAW_SIMPLIFICATIONS, describe_law_simplifications
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import build_question, examine, load, load_stored, parse
+from ipchain.scenario.loader import examine, load, parse
+from ipchain.scenario.loading.questions import build_question
+from ipchain.scenario.loading.stored import load_stored
 from ipchain.scenario.sections.questions import QUESTION_SLOTS
 from ipchain.sentences.catalogue import load_section
 from ipchain.simulator.facts.run_facts import RunFacts

@@ -9,7 +9,7 @@ import ipchain
 from ipchain.report.answers.compose import build_answer
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.export import build_st96_export
-from ipchain.scenario.loader import build_question
+from ipchain.scenario.loading.questions import build_question
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.answers.dealing_stories import draw_dealing_story
 from tests.support.answers.drawn_stories import played

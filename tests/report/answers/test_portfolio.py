@@ -17,7 +17,8 @@ from ipchain.problems import ScenarioError
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.register_tables import build_rights_table
 from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.scenario.loader import load, load_all_cells
+from ipchain.scenario.loader import load
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.scenario.sections.questions import Question
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run as run_scenario

@@ -9,7 +9,7 @@ from ipchain.report.answers.compose import build_answer, build_draft
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.answers.statements import state_counterfactual
 from ipchain.report.timeline.build import build_timeline
-from ipchain.scenario.loader import build_question
+from ipchain.scenario.loading.questions import build_question
 from ipchain.sentences.amounts import format_readable_time, format_rounded_percentage
 from ipchain.sentences.catalogue import load_section
 from ipchain.sentences.clauses import round_duration

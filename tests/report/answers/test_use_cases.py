@@ -15,7 +15,9 @@ from ipchain.problems import ScenarioError
 from ipchain.report.answers import queries
 from ipchain.report.answers.compose import build_draft
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import build_question, examine, load, load_text, parse, to_scenario_text
+from ipchain.scenario.loader import examine, load, load_text, parse
+from ipchain.scenario.loading.questions import build_question
+from ipchain.scenario.loading.trees import to_scenario_text
 from ipchain.sentences.clauses import answer_clause, format_date, legal_clause
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run

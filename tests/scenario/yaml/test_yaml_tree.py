@@ -6,7 +6,8 @@ import pytest
 
 from ipchain.problems import ScenarioError
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import load, load_all_cells
+from ipchain.scenario.loader import load
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.scenario.yaml.guard import check_parser_events
 from ipchain.scenario.yaml.tree import ListNode, MapNode, ScalarNode, parse_tree, read_tree
 

@@ -10,7 +10,8 @@ from ipchain.api.errors import NoSuchName
 from ipchain.api.export import table
 from ipchain.foundation.trace import CertificateIssued, EntryExecuted
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.loader import examine, load_all_cells, parse
+from ipchain.scenario.loader import examine, parse
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.simulator.comparisons.workers import WorkerPool
 from ipchain.simulator.runner import run
 from ipchain.tools.search.fuzz.campaign import play, variant_of

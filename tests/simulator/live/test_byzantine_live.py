@@ -14,7 +14,8 @@ from ipchain.node.replay import replay
 from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
 from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.files import CodeAccess
-from ipchain.scenario.loader import load, load_all_cells
+from ipchain.scenario.loader import load
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.simulator.live.in_process import event_loop
 from ipchain.simulator.live.in_process import world as in_process
 from ipchain.simulator.live.processes import world as processes

@@ -7,7 +7,9 @@ import pytest
 import ipchain
 from ipchain.foundation.names import SECOND
 from ipchain.foundation.trace import BlockCommitted
-from ipchain.scenario.loader import load, load_cell, to_scenario_text
+from ipchain.scenario.loader import load
+from ipchain.scenario.loading.cells import load_cell
+from ipchain.scenario.loading.trees import to_scenario_text
 from ipchain.simulator.runner import run
 
 

@@ -8,7 +8,8 @@ from ipchain.foundation.trace import QuietSkipped, Sent
 from ipchain.report.data import stored
 from ipchain.report.run_folder import read_run
 from ipchain.report.summary import collect_run_inputs, summarise
-from ipchain.scenario.loader import load_all_cells, parse
+from ipchain.scenario.loader import parse
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.simulator.runner import run
 from tests.campaigns.skipping import MODELS, facts_of
 

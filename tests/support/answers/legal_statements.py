@@ -28,7 +28,7 @@ from ipchain.report.export import build_st96_export
 from ipchain.report.register_tables import build_licences_table, build_rights_table
 from ipchain.rights.legal_effect import OVERTURNED
 from ipchain.scenario.completing.questions import list_questions
-from ipchain.scenario.loader import build_question
+from ipchain.scenario.loading.questions import build_question
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.tools.gateway.answers import Right as GatewayRight
 from tests.support.answers.dealing_stories import ROOT

@@ -3,7 +3,7 @@
 from collections import Counter
 
 from ipchain.report.answers.replies import reply_to
-from ipchain.scenario.loader import build_question
+from ipchain.scenario.loading.questions import build_question
 from tests.support.answers.legal_model import Model
 from tests.support.answers.legal_properties import wrong_in
 from tests.support.answers.step_runs import MARK, run_steps

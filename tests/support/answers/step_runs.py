@@ -1,7 +1,7 @@
 """Common steps of a legal story, and how to run them and ask about them."""
 
 from ipchain.report.answers.replies import localize_reply, reply_to
-from ipchain.scenario.loader import build_question
+from ipchain.scenario.loading.questions import build_question
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.answers.drawn_stories import played
 

@@ -18,7 +18,8 @@ from ipchain.office.recovery.record_chain import StoreIdentity
 from ipchain.rights.actions import Register
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.scenario.files import ScenarioText
-from ipchain.scenario.loader import load_stored, parse
+from ipchain.scenario.loader import parse
+from ipchain.scenario.loading.stored import load_stored
 from tests.support.node.forked_command import Forked
 
 NETWORK = "pacific"

@@ -5,7 +5,7 @@ import shutil
 import tarfile
 from pathlib import Path
 
-from ipchain.scenario.loader import load_all_cells
+from ipchain.scenario.loading.cells import load_all_cells
 from tests.support.paths import ROOT
 
 RELEASED = ROOT / "tests/released"

@@ -10,7 +10,8 @@ import pytest
 from ipchain.foundation.names import SECOND
 from ipchain.report.document.terminal import count_columns
 from ipchain.scenario.driver.random_faults import expand_random_faults
-from ipchain.scenario.loader import load, load_all_cells
+from ipchain.scenario.loader import load
+from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.simulator.runner import run
 from ipchain.tools.findings.file import load_shipped_findings, parse_number
 from tests.support.cli import commands
