@@ -10,6 +10,7 @@ from ipchain.scenario.describing.writer import (
     select_source_to_store,
 )
 from ipchain.scenario.loader import parse
+from ipchain.scenario.reading.editions import GENERATED_MARK
 from ipchain.scenario.sections.law_expectations import ReadBy
 from ipchain.scenario.sections.steps import Confidential, Disclose
 from tests.support.scenario.small_scenario import whole
@@ -24,6 +25,15 @@ def text(with_it=f'{{to: [EM, RU], text: "{SECRET}"}}', more="", verb="register"
         "jump": "jump: 1 year",
     }[verb]
     return whole(f"steps:\n  - id: filing\n    at: 30 s\n    {act}\n    confidential: {with_it}\n{more}")
+
+
+def test_a_generated_file_still_loads_as_generated_without_its_texts():
+    """Only a generated file may name an older edition."""
+    scenario, _ = parse(GENERATED_MARK + text(more="law: 2027-07\n"), "x")
+    redacted = redact_secrets(scenario)
+
+    assert SECRET.encode() not in redacted.source
+    assert select_source_to_store(redacted) == redacted.source
 
 
 def test_a_text_is_read_and_never_written_again():

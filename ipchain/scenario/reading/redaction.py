@@ -13,6 +13,7 @@ from typing import Final
 
 from ipchain.identity.confidential import count_buckets
 from ipchain.scenario.reading.corrections import find_equivalent_keyword
+from ipchain.scenario.reading.editions import GENERATED_MARK, is_generated
 from ipchain.scenario.reading.reader import NOTE_PREFIX
 from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.sections.assume import ASSUME
@@ -42,7 +43,10 @@ def redact_yaml(content: bytes) -> bytes:
     tree = parse_with_repairs(content, "stored", allow_large=True).tree
     if not isinstance(tree, MapNode):
         return content
-    return _replace_scalars(tree, [*_find_texts(tree), *_find_notes(tree)]).encode() + b"\n"
+    text = _replace_scalars(tree, [*_find_texts(tree), *_find_notes(tree)])
+    if is_generated(tree.spot.source):  # without its mark, it would be checked like a user's file
+        return f"{text.rstrip()}\n{GENERATED_MARK}".encode()
+    return f"{text}\n".encode()
 
 
 def redact_override(override: str) -> str:
