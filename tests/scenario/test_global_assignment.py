@@ -63,9 +63,6 @@ def test_the_second_assignee_wins_only_in_the_eu_and_only_before_the_recordal_th
         design: dict.fromkeys(OFFICES, sole("Daintree")) | ({"EM": sole("Umbra")} if day < recordal_day else {})
         for design, recordal_day in EU_RECORDAL_DAY.items()
     }
-    if day == 1:
-        # The finding's exception: KIPO is ready before the database is back, and then reaches it before USPTO.
-        expected["database-down"]["KR"] = sole("Umbra")
 
     assert find_owners(day) == expected
 
