@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from itertools import groupby, pairwise
 from typing import Final
 
-from docs._tools.markdown_text import escape, format_fence, format_page, format_table
+from docs._tools.markdown_text import escape, format_page, format_table
 from ipchain.cli.exit_codes import Exit
 from ipchain.scenario.checking.warning_codes import STRICT_CODES
 from ipchain.scenario.describing.error_pages import ErrorPage, load_error_pages
@@ -20,7 +20,7 @@ This page explains the codes that ipchain reports:
 - a [warning](#warnings) such as W603, which can stop it only under `--strict`;
 - the [reason](#reason-codes) why a request was refused or has no legal effect, such as `not-owner`.
 
-`ipchain explain` prints the entry for an error, a warning or a reason:
+`ipchain explain` prints each entry, and for an error or a warning adds a wrong and a right example:
 
 ```sh
 ipchain explain E104
@@ -88,7 +88,3 @@ def _list_exit_codes() -> Iterator[tuple[str, str]]:
 def _format_error(code: str, page: ErrorPage) -> Iterator[str]:
     yield f"### {code}"
     yield f"**{escape(page.title[0].upper() + page.title[1:])}.** {escape(page.meaning)}"
-    yield "Wrong:"
-    yield format_fence("text", page.bad.strip("\n"))
-    yield "Right:"
-    yield format_fence("text" if page.told else "yaml", page.good.strip("\n"))

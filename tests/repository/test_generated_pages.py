@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from docs._tools.commands_page import collect_commands
 from docs._tools.count_words import count_written_words
 from docs._tools.generated_pages import FORMATTERS, REFERENCE
 from docs._tools.markdown_text import escape, format_table
@@ -27,11 +28,17 @@ def test_a_generated_page_is_current(name):
     assert is_current, "run 'make docs'"
 
 
-def test_every_environment_variable_of_the_source_is_listed():
-    source = "".join(module.read_text(encoding="utf-8") for module in MODULES)
+@pytest.mark.slow
+def test_every_environment_variable_follows_the_rule_or_is_listed():
+    options = [option for command in collect_commands().values() for option in command.options]
+    names = {"--allow-code", *(option.names[0] for option in options)}
+    by_rule = {"IPCHAIN_" + name.removeprefix("--").upper().replace("-", "_") for name in names}
     listed = re.findall(r"^\| `(IPCHAIN_\w+)`", read_page("commands.md"), re.MULTILINE)
 
-    assert set(re.findall(r"\bIPCHAIN_[A-Z_]+", source)) <= set(listed)
+    source = "".join(module.read_text(encoding="utf-8") for module in MODULES)
+    variables = {*re.findall(r"\bIPCHAIN_[A-Z_]+", source), *(name for option in options for name in option.env_var)}
+
+    assert variables - by_rule == set(listed)
 
 
 def test_every_exit_code_is_listed():
