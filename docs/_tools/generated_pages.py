@@ -24,7 +24,7 @@ FORMATTERS: Final[Mapping[str, Callable[[], str]]] = {
     "commands.md": format_commands_page,
     "errors.md": format_errors_page,
     "glossary.md": format_glossary_page,
-    "invariants.md": lambda: fill_generated_parts(REFERENCE / "invariants.md", format_invariants_table()),
+    "verdicts.md": lambda: fill_generated_parts(REFERENCE / "verdicts.md", format_invariants_table()),
     "metrics.md": format_metrics_page,
     "modes.md": format_modes_page,
     "scenario-format.md": format_reference,

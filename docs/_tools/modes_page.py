@@ -14,7 +14,7 @@ For example, a live run ignores `skip_quiet`, and prints a warning with the key'
 
 A run is a single run, or part of a [comparison](../guides/comparisons.md).
 It can also be [live](../guides/live-runs.md), and have [several ledgers](../concepts/linked-ledgers.md), \
-[dates](dates.md#dated-runs), or a [lone server](costs.md#clients).
+[dates](scenario-files.md#dated-runs), or a [lone server](../concepts/costs.md).
 A feature works if all columns of the run support it.
 
 - **refused**: nothing is run, and the command exits with 2.

@@ -22,7 +22,18 @@ def list_blocks(path, language):
     return re.findall(rf"```{language}\n(.*?)```", read_page(path), re.DOTALL)
 
 
-OPENING_LINES, *EXAMPLES = list_blocks(PAGE, "yaml")
+OPENING_LINES, *SHOWN_EXAMPLES = list_blocks(PAGE, "yaml")
+EXAMPLES = SHOWN_EXAMPLES + read_page("tests/repository/guarantee_examples.yaml").split("---\n")[1:]
+TIMELINE_OF_LIVENESS = """
+TIME  EM GB JP US  * leads  o follows  . down                 OUTCOME    AFTER
+0:00  *  o  o  o   EUIPO is the leader in view 0
+0:05  .  o  o  o   EUIPO, the leader, crashes
+0:10  .  o  o  o   Ann files an application for the trade     waiting
+                   mark nova at JPO
+0:14  .  *  o  o   View change: UKIPO becomes the leader in view 1
+0:14  .  *  o  o   Ann files an application for the trade     committed  4.4 s
+                   mark nova at JPO
+"""
 
 
 @pytest.fixture
@@ -56,32 +67,28 @@ def test_the_example_holds_without_warnings(example):
 
 
 def test_the_reference_lists_every_invariant_and_details_no_other():
-    generated_part, written_part = read_page("docs/reference/invariants.md").split("<!-- end -->")
+    generated_part, written_part = read_page("docs/reference/verdicts.md").split("<!-- end -->")
     listed = re.findall(r"(?m)^\| `([a-z-]+)`", generated_part)
-    detailed = re.findall(r"(?m)^`([a-z-]+)` \|", written_part.partition("\n## Liveness")[0])
+    detailed = re.findall(r"(?m)^`([a-z-]+)` \|", written_part.partition("\n### Liveness")[0])
 
     assert sorted(listed) == sorted((*GUARANTEES, *LINK_GUARANTEES))
-    assert "agreement" in detailed
+    assert "linearizability" in detailed
     assert set(detailed) <= set(listed)
 
 
 @pytest.mark.slow
-def test_the_example_of_liveness_prints_the_timeline_of_the_reference(print_run):
-    (timeline,) = list_blocks("docs/reference/terminal.md", "text")
+def test_the_example_of_liveness_prints_its_timeline(print_run):
+    output = print_run(OPENING_LINES + SHOWN_EXAMPLES[-1])
 
-    output = print_run(OPENING_LINES + EXAMPLES[-1])
-
-    assert " ".join(timeline.split()) in " ".join(output.split())
+    assert " ".join(TIMELINE_OF_LIVENESS.split()) in " ".join(output.split())
 
 
 @pytest.mark.slow
 def test_the_example_of_requests_prints_its_account(print_run):
-    (example,) = list_blocks("docs/concepts/requests.md", "yaml")
-    _formula, account = list_blocks("docs/concepts/requests.md", "text")
+    output = print_run(OPENING_LINES + SHOWN_EXAMPLES[0])
 
-    output = print_run(example)
-
-    assert [line for line in account.splitlines() if f"\n  {line} " not in output] == []
+    assert "\n  COMMITTED  REFUSED  PENDING " in output
+    assert "\n  2 of 4     1        1 " in output
 
 
 def test_the_readme_links_the_page():

@@ -1,4 +1,4 @@
-"""Derives from summary.json the lines that the terminal must print, as docs/reference/terminal.md describes them.
+"""Derives from summary.json the lines that the terminal must print.
 
 A line is a list of texts that stand side by side.
 """
