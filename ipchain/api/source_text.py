@@ -2,6 +2,8 @@
 
 The file has the definition, the user's other definitions that it needs, their imports, and the current values of plain
 variables. Other processes run this file and a run folder stores it, so no pickle is needed.
+
+A pickle would run code when it is read, could not be reviewed, and would depend on the Python version.
 """
 
 import ast

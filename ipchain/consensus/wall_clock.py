@@ -2,6 +2,8 @@
 
 Every input carries `now` from the office's monotonic clock, on which timeouts are measured. The wall clock differs
 from it only during and after a clock fault of a scenario, and may then jump in either direction.
+
+With two clocks, such a fault can end at once without any protocol seeing time run backwards.
 """
 
 from dataclasses import dataclass

@@ -4,6 +4,8 @@ The registry is a ledger like any other. Each change of an event key or of a hol
 all its links. Such a packet never expires, and carries the state after the change with a version number. So packets
 may arrive late and in any order, and an old one never restores a key.
 
+The ledgers trust the registry: enough of its members can replace any office's event key.
+
 Source: the identity network of Hyperledger Weaver (`rfcs/models/identity/iin.md`), a ledger apart from those it serves.
 Not here: who may change a key (`ipchain.identity.key_history`), and matching holders (`ipchain.identity.holders`).
 """

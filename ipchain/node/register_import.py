@@ -6,6 +6,8 @@ An interrupted import is resumed by repeating it, and keeps no state of its own:
 - An entry's reference is a digest of its contents, so one that is still pending is not submitted twice.
 - The ledger refuses a whole entry if one of its rights exists. A refused entry is therefore split until each right is
   either in the register, or refused by itself.
+
+A file with the import's progress would be wrong after a lost disk or an edited register.
 """
 
 import asyncio

@@ -8,6 +8,8 @@ A core therefore never caches the members. The block at `height` is decided by `
 fixed once all blocks that could change it are executed. When a block brings a new epoch, the office calls the core's
 `request` even if the mempool is empty.
 
+With a list of validators apart from the constitution, a node could count the votes of an expelled office.
+
 Not here: the handover between epochs (`ipchain.consensus`), and admission (`ipchain.governance.amendment`).
 """
 

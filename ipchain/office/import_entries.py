@@ -1,6 +1,8 @@
 """Pack an office's existing rights into entries of the ledger.
 
 An office keeps at most `MAX_IN_FLIGHT_BYTES` of them in progress, so that other requests get through meanwhile.
+
+Rights enter through the ledger so that nodes need no further file, and certificates have an entry to prove.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

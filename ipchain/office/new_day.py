@@ -5,6 +5,9 @@ on who else has filed meanwhile, and so would the day of a recordal. So the offi
 entry begins it with a note of its own date, which is then the day of the entry. A note has no entry number, because it
 is not persisted before it is sent.
 
+The block's own time cannot give the day, because one wrong clock can move block times for good. A Byzantine proposer
+can omit the note.
+
 Not here: the day from which an entry counts (`rights.entry_reader`), and the bound on dates (`rights.calendar`).
 """
 

@@ -5,6 +5,8 @@ file is silent, or the consortium dates every act by its entry, the ledger's rul
 delays of the ledger, however. If the office itself took time to process the request and its file is silent, the day is
 not known: effects and ranks are then derived from both days, and are known only where they agree.
 
+Processing is no backdating: the limit of `dated_by` would refuse an office that honestly takes two months.
+
 Not here: the day as of which the ledger judges an entry (`entry_reader`). No state of a right depends on this module.
 """
 

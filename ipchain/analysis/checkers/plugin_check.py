@@ -3,6 +3,8 @@
 A check is a class or a function. A class observes each event, and may judge the end of the run in `close`. A function
 gets all events after the run. Either reports a violation by a failed `assert`, or by returning False or a message. Any
 other exception is treated as a bug in the plugin.
+
+`budget.wall_time` cannot interrupt a plugin's check.
 """
 
 import inspect

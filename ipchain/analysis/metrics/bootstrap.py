@@ -7,7 +7,7 @@ portable arithmetic, so equal runs and an equal stream give equal results everyw
 With too few runs for a bootstrap, a mean gets Student's t interval instead (`student_t`).
 
 `estimate_means` resamples several metrics of the same runs together. That costs little more than one metric, and gives
-the same intervals. docs/project/decisions.md has the coverage for small samples.
+the same intervals. docs/evidence/validation.md has the coverage for small samples.
 
 Sources: Efron 1987, "Better Bootstrap Confidence Intervals", Journal of the American Statistical Association 82; ranks
 of the resamples after Efron and Tibshirani 1993, section 12.5.

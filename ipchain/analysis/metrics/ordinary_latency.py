@@ -2,6 +2,8 @@
 
 A wait up to this length is ordinary: it is no downtime, and a request that has waited no longer at the end of a healthy
 run is merely in flight. The estimate is generous, so that a healthy run never looks stuck.
+
+A fixed threshold would hide a dead network if it were long, and call slow links stuck if it were short.
 """
 
 from typing import Final

@@ -3,6 +3,9 @@
 A replica without progress times out the leader's whole window of views, so a silent leader costs one timeout. It sends
 TIMEOUT only to the next leader, which attaches the certificate to its proposal; that takes a linear number of messages.
 If this fails, the replica broadcasts the TIMEOUT and every replica builds the certificate.
+
+Timeouts shrink after a commit, not after a certificate, which on slow links would prevent three in a row.
+
 Source: HotStuff paper, algorithm 5 (`onNextSyncView`), which leaves view synchronisation open; relaying by the next
 leader from Cogsworth (arXiv 1909.05204); broadcast, joining and the certificate from Jolteon, section 3.2.
 Bounded: the latest TIMEOUT of each member.

@@ -6,6 +6,8 @@ A link that keeps up never sees the queue.
 
 A deployed office sends a large message in acknowledged pieces, so both ends see how far it has got. Here the network
 model supplies the same knowledge, and the pieces themselves are not simulated.
+
+Flow control lies below the protocols, because only the connection can tell a lost message from a slow one.
 """
 
 from collections.abc import Callable, Sequence

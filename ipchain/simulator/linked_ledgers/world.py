@@ -4,6 +4,9 @@ Each ledger keeps its own trace. The ecosystem keeps another, for what no single
 proofs that relayers submit, and each ledger's cross-ledger events (`OnLedger`). That trace ends with the digest of
 every ledger's trace, so its own digest covers the whole run.
 
+Each ledger is a scenario of its own, because checkers, metrics and reports assume one ledger. So one ledger's
+expectation cannot name another's fault.
+
 Not here: how time passes (`simulated`, and `ipchain.simulator.live` for real time).
 """
 

@@ -378,7 +378,7 @@ def test_the_fewest_runs_that_get_an_interval_have_the_documented_coverage(shape
 
 @pytest.mark.broad
 def test_thirty_skewed_runs_cover_less_until_widened_and_the_documents_say_so():
-    """Not a claim to be proud of, but one to be held to: docs/project/decisions.md has the figure."""
+    """Not a claim to be proud of, but one to be held to: docs/evidence/validation.md has the figure."""
     found = coverage("exponential", 30)
 
     assert 0.915 <= found[False] < 0.935
