@@ -1,4 +1,4 @@
-# Our side of the table "Beside real etcd and Indy" in docs/evidence/validation.md:
+# Our side of "Beside etcd and Indy" in docs/evidence/validation.md:
 #   ipchain run examples/real-platforms.ipchain.yaml -v
 ipchain: 1
 title: How long do requests wait with the timers of Indy and of etcd?
