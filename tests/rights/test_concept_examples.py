@@ -12,9 +12,7 @@ LAW_PAGES = (
     "concepts/rights",
     "concepts/legal-effect",
     "concepts/registers",
-    "concepts/scope",
     "reference/acts",
-    "reference/contracts",
     "reference/dealings",
 )
 CUT = "  # The other examples replace the lines below.\n"
@@ -32,8 +30,19 @@ def read_examples(page):
     return [block if block.startswith("ipchain: 1\n") else opening + block for block in blocks]
 
 
-def find_example(page, text):
-    (example,) = [example for example in read_examples(page) if text in example]
+def read_unshown_examples():
+    """Map the title of each scenario that no page shows to its text."""
+    _, *examples = (ROOT / "tests/rights/law_examples.yaml").read_text(encoding="utf-8").split("---\n")
+    return {re.search(r"title: (.*)", example)[1]: example for example in examples}
+
+
+EXAMPLES = {
+    f"{page}-{number}": example for page in LAW_PAGES for number, example in enumerate(read_examples(page), 1)
+} | read_unshown_examples()
+
+
+def find_example(text):
+    (example,) = [example for example in EXAMPLES.values() if text in example]
     return example
 
 
@@ -45,14 +54,7 @@ def assert_holds(example):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "example",
-    [
-        pytest.param(example, id=f"{page}-{number}")
-        for page in LAW_PAGES
-        for number, example in enumerate(read_examples(page), 1)
-    ],
-)
+@pytest.mark.parametrize("example", EXAMPLES.values(), ids=EXAMPLES)
 def test_the_example_holds_without_warnings(example):
     assert_holds(example)
 
@@ -66,30 +68,27 @@ def test_the_example_on_governance_holds_without_warnings():
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("page", "text", "changes"),
+    ("text", "changes"),
     [
         (
-            "concepts/legal-effect",
             "# bought without notice",
             {"to: Cy}": "to: Cy, notice_of: sale}", "owner_in_law: Cy": "owner_in_law: Bob"},
         ),
         (
-            "concepts/legal-effect",
             "# without the assumption, Cy",
             {"assume:\n  all: {ledger.counts_as_notice: yes}\n": "", "owner_in_law: Bob": "owner_in_law: Cy"},
         ),
-        ("concepts/registers", "id: bridge", {": separate": ": cross-checked", "is: committed": "is: refused"}),
-        ("concepts/registers", "id: bridge", {": separate": ": one-title", "is: committed": "is: refused"}),
+        ("id: bridge", {": separate": ": cross-checked", "is: committed": "is: refused"}),
+        ("id: bridge", {": separate": ": one-title", "is: committed": "is: refused"}),
         (
-            "reference/dealings",
             "# committed under `separate`",
             {": cross-checked": ": separate", "is: refused": "is: committed"},
         ),
     ],
     ids=["notice", "no-shared-notice", "bridge-cross-checked", "bridge-one-title", "seizure-separate"],
 )
-def test_a_variation_that_the_page_describes_holds(page, text, changes):
-    example = find_example(page, text)
+def test_a_variation_of_an_example_holds(text, changes):
+    example = find_example(text)
     for old, new in changes.items():
         assert example.count(old) == 1
         example = example.replace(old, new)

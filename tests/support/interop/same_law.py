@@ -314,7 +314,7 @@ def twin(story, steps, got, seat, legitimate):
             legitimate[LEGITIMATE["title"]] += 1
         elif came_of_it in {"not-owner", "no-part-here"} and (right, act.get("from")) in buyers_of_divisions:
             # Once a right has crossed a link, a dealing reaches only the division that it names (the manual's
-            # reference/contracts.md). The stories name the undivided right, which this buyer does not own there.
+            # reference/dealings.md). The stories name the undivided right, which this buyer does not own there.
             legitimate[LEGITIMATE["division"]] += 1
         elif verb == "recognise":
             if got.requests.get_step_outcome(act["entry_of"]) == "committed":

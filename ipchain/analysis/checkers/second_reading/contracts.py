@@ -1,4 +1,4 @@
-"""Reads which contract an entry is about, and what a further request for it may do (docs/reference/contracts.md).
+"""Reads which contract an entry is about, and what a further request for it may do (docs/reference/dealings.md).
 
 A further request is restated before the other rules see it: an assignment as the recordal of that sale, and a licence
 or pledge with the contract's day and no royalty. `contract_history` notes the outcome.

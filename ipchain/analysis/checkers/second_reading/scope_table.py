@@ -1,6 +1,6 @@
 """The table of a divided right by office and class, and the cells of it that a request covers.
 
-The table is read off the checkers' own records. The rules are those of docs/reference/contracts.md:
+The table is read off the checkers' own records. The rules are those of docs/reference/dealings.md:
 a stated territory or class limits the scope, and an unstated one means all in which the grantor has a share.
 """
 
