@@ -1,7 +1,7 @@
 """Follows the ledger time by which motions are judged, and computes when a period ends.
 
 The periods are computed independently of `governance.periods`, which gives only the dates of ledger time.
-Source of the rules: docs/reference/dates.md.
+Source of the rules: docs/reference/scenario-files.md.
 """
 
 from datetime import date, timedelta
