@@ -1,4 +1,4 @@
-"""Renew the demo's output in the manual, and the pictures of its terminal and report: `make docs` runs this."""
+"""Renew the manual's pictures of the demo's terminal and report: `make docs` runs this."""
 
 import hashlib
 import io
@@ -15,22 +15,15 @@ from pathlib import Path
 
 from tests.support.paths import ROOT
 
-INSTALL_PAGE = ROOT / "docs" / "install.md"
 PICTURE = ROOT / "docs" / "images" / "report.png"
 TERMINAL_PICTURE = ROOT / "docs" / "images" / "terminal.png"
 IPCHAIN = Path(sys.executable).with_name("ipchain")
-OUTPUT = re.compile(r"(```console\n\$ ipchain run tour --signatures ed25519\n)(.*?)(```)", re.DOTALL)
 PAGE = "runs/latest/report.html"
 DEMO = (IPCHAIN, "run", "tour", "--signatures", "ed25519")
 TERMINAL_HTML = (
     '<pre style="display: inline-block; margin: 0; padding: 1em 1.2em; width: 80ch; background: {background};'
     " color: {foreground}; font: 14px/1.3 'DejaVu Sans Mono', monospace\">{code}</pre>"
 )
-
-
-def in_document():
-    """The output that the manual shows."""
-    return OUTPUT.search(INSTALL_PAGE.read_text(encoding="utf-8"))[2]
 
 
 def build_environment():
@@ -118,16 +111,11 @@ def draw_terminal(browser, output):
 
 
 def renew():
-    """Write today's output, if it differs from that in the manual, and today's pictures. This needs Chromium."""
+    """Write today's pictures. This needs Chromium."""
     with tempfile.TemporaryDirectory() as folder, open_browser() as browser:
         output = run_demo_in_terminal(folder)
-        real = excerpt(re.sub(r"\x1b\[[\d;]*m", "", output))
         TERMINAL_PICTURE.write_bytes(draw_terminal(browser, output))
         PICTURE.write_bytes(draw_report(browser, folder))
-    if real != in_document():
-        text = INSTALL_PAGE.read_text(encoding="utf-8")
-        INSTALL_PAGE.write_text(OUTPUT.sub(lambda found: found[1] + real + found[3], text), encoding="utf-8")
-        print("install.md: output renewed")
 
 
 if __name__ == "__main__":

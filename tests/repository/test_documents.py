@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from docs._tools.site_sources import list_children
-from tests.maintenance.picture import PICTURE, TERMINAL_PICTURE, digest_output, excerpt, in_document, run_demo, words_of
+from tests.maintenance.picture import PICTURE, TERMINAL_PICTURE, digest_output, run_demo, words_of
 from tests.support.paths import ROOT
 from tests.support.repository.documents import anchors, broken_links, commands, links, missing_code, missing_pages
 from tests.support.repository.files import PACKAGE, repository_files
@@ -240,7 +240,6 @@ def test_the_documents_show_what_the_demo_prints_and_draws(tmp_path):
     """Out of date? `make docs` renews them."""
     output = run_demo(tmp_path)
 
-    assert in_document() == excerpt(output)
     assert digest_output(output) in TERMINAL_PICTURE.read_bytes()
     assert words_of(tmp_path) in PICTURE.read_bytes()
     assert any(f"images/{PICTURE.name}" in read(path) for path in DOCUMENTS)

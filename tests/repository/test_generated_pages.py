@@ -47,9 +47,8 @@ def test_every_exit_code_is_listed():
     assert list(map(int, listed)) == list(Exit)
 
 
-@pytest.mark.parametrize("name", ["../index.md", "scenario-format.md"])
-def test_the_opening_example_holds_without_warnings(name):
-    (text,) = re.findall(r"```yaml\n(.*?)```", read_page(name), re.DOTALL)
+def test_the_opening_example_holds_without_warnings():
+    (text,) = re.findall(r"```yaml\n(.*?)```", read_page("scenario-format.md"), re.DOTALL)
     scenario, problems = parse(text, "example.ipchain.yaml")
 
     assert list(problems) == []

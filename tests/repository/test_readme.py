@@ -22,8 +22,8 @@ def list_blocks(page, language):
     return re.findall(rf"```{language}\n(.*?)```", page, re.DOTALL)
 
 
-SALE, VETO = list_blocks(README, "yaml")
-ADMISSION, SUSPENSION, DATED_VETO = list_blocks(GUIDE, "yaml")
+(SALE,) = list_blocks(README, "yaml")
+ADMISSION, SUSPENSION, VETO = list_blocks(GUIDE, "yaml")
 
 
 def assert_holds(text):
@@ -52,14 +52,13 @@ def test_the_benchmark_times_the_scenario_of_the_readme():
 
 
 @pytest.mark.sampled(5)
-@pytest.mark.parametrize("text", [VETO, DATED_VETO], ids=["readme", "guide"])
 @pytest.mark.parametrize(
     ("rule", "status"), [("majority", "adopted"), ("two-thirds", "adopted"), ("unanimity", "rejected")]
 )
-def test_the_voting_rules_decide_as_stated(text, rule, status):
-    single_run = text[: text.index("sweep:")].replace("rule: majority", f"rule: {rule}")
+def test_the_voting_rules_decide_as_stated(rule, status):
+    single_run = VETO[: VETO.index("sweep:")].replace("rule: majority", f"rule: {rule}")
 
-    assert list(parse(text, "veto.ipchain.yaml")[1]) == []
+    assert list(parse(VETO, "veto.ipchain.yaml")[1]) == []
     assert_holds(f"{single_run}expect: [{{decision: {{proposal: end-veto, is: {status}}}}}]")
 
 
@@ -70,7 +69,7 @@ def test_the_amendment_lowers_the_voting_power_as_stated(tmp_path):
     metrics = ipchain.run(ipchain.load(file)).metrics
 
     before, after = (100 * float(metrics[f"{name} at_office US"].value) for name in ("banzhaf", "banzhaf_after"))
-    assert f"from {before:.1f} % to {after:.0f} %" in README
+    assert f"from {before:.1f} % to {after:.0f} %" in GUIDE
 
 
 @pytest.mark.slow
