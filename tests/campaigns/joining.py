@@ -3,7 +3,7 @@
     python -m tests.campaigns.joining [--models raft pbft] [--founders 4] [--program nats] [--encrypted]
                                       [--late] [--old [COMMIT_OR_FOLDER]] [--full-member]
 
-Each run founds a network on loopback, and takes the steps of docs/operate/joining.md for PT and then EE. What a
+Each run founds a network on loopback, and takes the steps of docs/operate/membership.md for PT and then EE. What a
 newcomer files before its admission, and a designation of it, must be refused for good. One client for each member's
 gateway files throughout. At the end every office restarts, and so replays its blocks to their stored roots. Every
 acknowledged filing must then be on every copy exactly once, and all copies must be equal.

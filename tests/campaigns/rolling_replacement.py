@@ -92,7 +92,7 @@ class Clients:
 
 def read_printed_commands():
     page = (ROOT / "docs" / "operate" / "backup-and-recovery.md").read_text(encoding="utf-8")
-    section = page.partition("### Replace the key with a rolling restart\n")[2].partition("\n### ")[0]
+    section = page.partition("### Replace the consensus key\n")[2].partition("\n### ")[0]
     return re.findall(r"^\$ ipchain (.*)$", section, re.MULTILINE)
 
 
@@ -101,7 +101,7 @@ def run_command(network, command):
 
 
 def change_key(network, model, lost, helper, shown_height):
-    """Run step 1 of the manual, in which EM has lost its disk, and AU enters the change under PBFT."""
+    """Run steps 1 and 2 of the manual, in which EM has lost its disk, and AU enters the change under PBFT."""
 
     def run_printed(command, height=None):
         command = command.replace("EM", lost)

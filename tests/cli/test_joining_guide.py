@@ -1,6 +1,6 @@
-"""Runs `docs/operate/joining.md` line by line, with encrypted keys and TLS.
+"""Grows a network by "Add an office" of `docs/operate/membership.md`, with encrypted keys and TLS.
 
-Only the home folder and the port are replaced. For `systemctl`, the test starts the command of the unit itself.
+Only names of places and offices are replaced. For `systemctl`, the test starts the command of the unit itself.
 """
 
 import os
@@ -22,10 +22,53 @@ from tests.support.requirements import require
 
 pytestmark = pytest.mark.slow
 
-PAGE = (ROOT / "docs/operate/joining.md").read_text(encoding="utf-8")
-LINES = "".join(re.findall(r"```console\n(.*?)```", PAGE, re.DOTALL)).splitlines()
+PAGE = (ROOT / "docs/operate/membership.md").read_text(encoding="utf-8")
+SECTION = PAGE.partition("## Add an office\n")[2].partition("\n## ")[0]
+ADD_TO_FILE, PROPOSE = re.findall(r"```console\n(.*?)```", SECTION, re.DOTALL)
 UNIT = (ROOT / "nodes/systemd/ipchain-office@.service").read_text(encoding="utf-8")
 OFFICE_COMMAND = re.search(r"^ExecStart=\S+ (.*)$", UNIT, re.MULTILINE)[1]
+
+# The steps that the page takes from the setup.
+CREATE_KEYS = """\
+$ mkdir -m 700 ~/MT && cd ~/MT
+$ (umask 077; head -c 24 /dev/urandom | base64 > passphrase)
+$ ipchain node keygen MT --network pilot --keys keys --passphrase-file passphrase
+$ cp keys/MT-public-keys.yaml ~ && cd ~
+"""
+FOUND_NETWORK = """\
+$ printf 'ipchain: 1\\ntitle: Pilot\\noffices: [EM]\\nconsensus: raft\\n' > pilot.ipchain.yaml
+$ ipchain consortium make pilot.ipchain.yaml EM-public-keys.yaml
+$ ipchain network up --consortium consortium.yaml --address localhost --port 8883 --no-start
+# systemctl enable --now ipchain-broker
+"""
+START = """\
+$ cp -r consortium.yaml network/offices/MT/credentials ~/MT && cd ~/MT
+$ echo IPCHAIN_BROKER=localhost:8883 > office.env
+$ ipchain node MT --broker localhost:8883 --consortium consortium.yaml --folder . --passphrase-file passphrase --new
+# systemctl enable --now ipchain-office@MT
+"""
+
+
+def list_joining_lines(newcomer, members):
+    """The first member is EM, whose proposal includes its vote."""
+    return [
+        *(CREATE_KEYS + ADD_TO_FILE).replace("MT", newcomer).splitlines(),
+        *(f"$ cp consortium.yaml ~/{member}" for member in members),
+        *(f"# systemctl restart ipchain-office@{member}" for member in members),
+        *(START + PROPOSE).replace("MT", newcomer).splitlines(),
+        *(f"$ ipchain node vote {member} admit-{newcomer}-1 yes --folder ~/{member}" for member in members[1:]),
+    ]
+
+
+LINES = [
+    *(CREATE_KEYS + FOUND_NETWORK + START).replace("MT", "EM").splitlines(),
+    "$ ipchain node file EM register right=mark-1 kind=trade-mark owner=ann --folder ~/EM",
+    *list_joining_lines("MT", ["EM"]),
+    "$ ipchain node file MT register right=mark-2 kind=trade-mark owner=bob --folder ~/MT",
+    *list_joining_lines("EE", ["EM", "MT"]),
+    "$ ipchain node file EE register right=mark-3 kind=trade-mark owner=cy --folder ~/EE",
+    "$ ipchain network status --folder ~/network",
+]
 
 
 class Operator:
