@@ -310,4 +310,4 @@ CHECKS: Final[tuple[Check, ...]] = (
     ranges,
     epoch,
 )
-"""docs/reference/wire.md gives the reason for the position of each check."""
+"""docs/reference/wire.md explains the order of the checks."""
