@@ -1,5 +1,9 @@
 """Derives whether a formal refusal has a cause: one for an entry's signer, key, number or date, not for its content.
 
+A bug could hide behind such a refusal, so each reason needs an earlier event that explains it: a refusal as
+`key-revoked` fails the run if no block has revoked that key. `explains_entry` has the cause of each reason on the
+ledger, and `explains_admission` of each for which an office keeps an entry out of its mempool.
+
 Not here: refusals on the merits (`second_reading`), those of motions and ballots (`governance`), and the recount of
 endorsements (`endorsed-as-required`).
 """
