@@ -3,6 +3,22 @@
 Its texts and figures contain no literal numbers. They refer to named values, and each value says which runs reproduce
 it, so that `ipchain.tools.findings.check` can verify it. Texts are English; `translations/zh/findings.txt` has their
 Chinese.
+
+A text names a value in braces, as in `{by_entry} rights lapse`, and `runs` says where that value comes from:
+
+    runs:
+      - run: renewal-storm
+        vary: {leader: all, protocol: [raft, hub], faults.leader-stops.at: [19 s, 20 s 500 ms]}
+        values:
+          by_entry: {is: 55, ask: {metric: lapsed_by_delay}, between: [1, 300]}
+
+`vary` lists the arbitrary choices on which the claim must not depend. If a variation contradicts a value, put the
+condition into the claim, narrow `vary`, and add the counter-example as a run.
+
+The rows of a figure may differ only in what the claim names. `compares` maps those words to their settings, as in
+`{the timeout: [consensus.settings.propose_timeout_us]}`, and a test compares this with the scenarios behind the rows.
+
+No test can tell whether a claim says more than its values, so reread the texts when one changes, and run `make docs`.
 """
 
 import re
