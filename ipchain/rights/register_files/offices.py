@@ -7,15 +7,15 @@ column of countries that may be the rights' or the owners' is not read, and stop
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from functools import lru_cache
 from itertools import pairwise
 from typing import Final
 
 from ipchain.foundation.spelling import strip_accents
 from ipchain.rights.legal_profile import Kind
-from ipchain.rights.register_files.cells import OFFICE_CODES, is_blank, parse_country, parse_yes_or_no
+from ipchain.rights.register_files.cells import is_blank, parse_country, parse_yes_or_no
 from ipchain.rights.register_files.columns import ColumnMeaning, find_column_meaning, normalise_words
 from ipchain.rights.register_files.guessing import UNRELATED_SUBJECT, normalise_column_name
+from ipchain.rights.register_files.office_names import is_office, parse_office
 from ipchain.rights.register_files.places import OWNER_PATTERN, ColumnOverview, format_ignore_remedy
 from ipchain.rights.register_files.publications import find_kind_code, find_publishing_office
 from ipchain.rights.register_files.records import (
@@ -43,22 +43,16 @@ _OTHER_COUNTRY: Final = re.compile(
     f"{OWNER_PATTERN}|addr|nationalit|resid|citizen|lang|sprach|publi|origin|receiv|search|prio|first|conflict|client"
 )
 _DESIGNATIONS: Final = re.compile("desig|validat")
-_NATIVE_NAMES: Final = (
-    "AT Österreich;BE België;BE Belgique;BR Brasil;CH Svizzera;DK Danmark;EE Eesti;FI Suomi;HK 香港;KR 대한민국;"
-    "KR 한국;LT Lietuva;MA Maroc;NL Nederland;NO Norge;PL Polska;RU РФ;SE Sverige;TW 台灣;TW 臺灣"
-)
-_CODE_BY_NATIVE_NAME: Final = {normalise_words(item[3:]): item[:2] for item in _NATIVE_NAMES.split(";")}
 _INVENTED_OFFICE: Final = re.compile(r"Q[M-Y]|[A-Z]\d")
 """Such an office has no register of its own, so it takes the records of any."""
-_OFFICE_PREFIX: Final = re.compile(r"PCT|[A-Z]{2}(?=\W?\d| [A-Z]{1,2}\d)|US(?=(?:D|PP|RE)\d)")
-
-
-@lru_cache(maxsize=1024)
-def _parse_office(text: str) -> str:
-    """Return the code of an office, also for `U.K.` or `Japan (JP)`, or the text itself if it is unknown."""
-    parts = filter(None, map(str.strip, re.split(r" - |[()]", text.replace(".", ""))))
-    codes = {_CODE_BY_NATIVE_NAME.get(normalise_words(part)) or parse_country(part) for part in parts}
-    return codes.pop() if len(codes) == 1 else text
+_OFFICE_PREFIX: Final = re.compile(r"PCT|[A-Z]{2}(?=\W?\d| [A-Z]{1,2}\d|/[A-Za-z]/\d)|US(?=(?:D|PP|RE)\d)")
+_OWN_SERIES: Final = {
+    "AT": re.compile("AM|GM|MU"),
+    "BR": re.compile("MU"),
+    "DK": re.compile("BA|PA|VA"),
+    "IT": re.compile(r"[A-Z]{2}\d{4}[ACOU]\d{6}$"),  # the province of filing, then the year and the kind of right
+}
+"""The series of an office's own numbers that begin like the code of another."""
 
 
 def _has_own_register(office: str) -> bool:
@@ -87,17 +81,17 @@ def assign_offices(sheets: Sequence[RegisterSheet], hints: Hints, office: str) -
         for row in sheet.rows:
             fields = row.fields
             if not is_blank(text := fields.get("office", "")):
-                office_above = _parse_office(text)
+                office_above = parse_office(text)
                 if office_above != parse_country(text):
                     fields["office"] = office_above
             elif "office" in hints.ignore:
                 continue
-            elif code := _find_number_office(fields):
+            elif code := _find_number_office(fields, office):
                 if code != office and find_foreign_office(
                     fields, parse_right_kind(fields.get("kind", hints.kind)), office
                 ):
                     fields["office"] = code
-            elif sheet.is_table and (codes := OFFICE_CODES.intersection(map(_parse_office, row.headings))):
+            elif sheet.is_table and (codes := set(map(parse_office, filter(is_office, row.headings)))):
                 fields["office"] = " / ".join(sorted(codes))
             elif office_above != office and _has_own_register(office) and not row.error:
                 row.error = InvalidField("office", text, "the record has no office", "write it")
@@ -105,7 +99,7 @@ def assign_offices(sheets: Sequence[RegisterSheet], hints: Hints, office: str) -
 
 def find_foreign_office(fields: Fields, kind: Kind | None, office: str) -> str:
     """Return the office whose code a record's number has, unless the register of `office` may hold that number."""
-    code = _find_number_office(fields)
+    code = _find_number_office(fields, office)
     if code == EPO and office in EUROPEAN_PATENT_STATES:
         return ""
     # A Madrid or Hague designation keeps its international number. A PCT application gets a national one.
@@ -114,17 +108,18 @@ def find_foreign_office(fields: Fields, kind: Kind | None, office: str) -> str:
     return "" if code == office else code
 
 
-def _find_number_office(fields: Fields) -> str:
+def _find_number_office(fields: Fields, office: str) -> str:
     for field in ("number", "registration_number", "publication"):
         number = fields.get(field, "")
         prefix = _OFFICE_PREFIX.match(number)
         # A national application may have been published as an international one, or be listed with its family.
         if not prefix or (field == "publication" and (prefix[0] == "WO" or VALUE_SEPARATOR in number)):
             continue
-        # Offices begin their own series with letters too, so an unknown code counts only beside a kind code.
-        code = parse_country(prefix[0])
-        if code in OFFICE_CODES or (find_kind_code({"number": number}) and find_publishing_office({"number": number})):
-            return code
+        if office in _OWN_SERIES and _OWN_SERIES[office].match(number):
+            continue
+        # Other letters, such as `TM` or the withdrawn `SU`, are a code only beside a kind code.
+        if is_office(prefix[0]) or (find_kind_code({"number": number}) and find_publishing_office({"number": number})):
+            return parse_country(prefix[0])
     return ""
 
 
@@ -156,7 +151,7 @@ def _list_tables_without_office(sheets: Sequence[RegisterSheet]) -> list[Registe
 
 def _may_hold_office(sheet: RegisterSheet, column: str, office: str) -> bool:
     """Return whether a column that is read as the territory, or as the owner's country, may give the office."""
-    countries = {_parse_office(text) for text in sheet.samples_by_column.get(column, ()) if not is_blank(text)}
+    countries = {parse_office(text) for text in sheet.samples_by_column.get(column, ()) if not is_blank(text)}
     if sheet.field_by_column[column] == "territory":  # an office is no further office of its own rights
         return office in countries and not _has_other_meaning(normalise_words(column), countries, office)
     if find_column_meaning(column) != ColumnMeaning("country", 1):
@@ -168,7 +163,7 @@ def _may_hold_office(sheet: RegisterSheet, column: str, office: str) -> bool:
         sheet.field_by_column.get(left) == "owner" and right == column for left, right in pairwise(known_columns)
     )
     rows = [row.fields for row in sheet.rows if "owner" in row.fields and "country" in row.fields]
-    pairs = {(fields["owner"], _parse_office(fields["country"])) for fields in rows}
+    pairs = {(fields["owner"], parse_office(fields["country"])) for fields in rows}
     has_one_per_owner = len(pairs) == len(dict(pairs))
     is_docket = ColumnMeaning("docket", 0) in map(find_column_meaning, sheet.unused_columns)
     if is_docket or not (follows_owner and has_one_per_owner and countries.isdisjoint(_REGIONAL_OFFICES)):
@@ -192,13 +187,13 @@ def _share_number_series(rows: Sequence[Fields], office: str) -> bool:
 
     A regional office has no domestic owners, so the commonest of several countries stands in for it.
     """
-    counts = Counter(_parse_office(fields["country"]) for fields in rows)
+    counts = Counter(parse_office(fields["country"]) for fields in rows)
     home = counts.most_common(1)[0][0] if office in _REGIONAL_OFFICES and len(counts) > 1 else office
     domestic: set[tuple[int, str]] = set()
     foreign: list[tuple[int, str]] = []
     for fields in rows:
         number = fields.get("number") or fields.get("registration_number", "")
-        add_series = domestic.add if _parse_office(fields["country"]) == home else foreign.append
+        add_series = domestic.add if parse_office(fields["country"]) == home else foreign.append
         add_series((len(number), number[: len(number) // 2]))
     return not foreign or sum(series in domestic for series in foreign) * 2 > len(foreign)
 
@@ -223,7 +218,7 @@ def find_office_issues(overview: ColumnOverview) -> Iterator[ImportIssue]:
 
 def _names_other_office(column: str, values: Sequence[str], office: str) -> bool:
     """Return whether a column has countries other than `office`, and its heading does not say whose they are."""
-    countries = set(map(_parse_office, values))
+    countries = set(map(parse_office, values))
     words = normalise_column_name(column)
     if len(countries | {office} - {""}) < 2 or UNRELATED_SUBJECT.search(words):
         return False
@@ -231,5 +226,5 @@ def _names_other_office(column: str, values: Sequence[str], office: str) -> bool
         return False
     if all(text.isdecimal() or parse_yes_or_no(text) is not None for text in values):
         return False
-    named_count = sum(len(text) > 2 and _parse_office(text) in OFFICE_CODES for text in values)
+    named_count = sum(len(text) > 2 and is_office(text) for text in values)
     return bool(_COUNTRY_HEADING.search(words)) or office in countries or named_count * 2 > len(values)

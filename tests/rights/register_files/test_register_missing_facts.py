@@ -8,6 +8,7 @@ from ipchain.rights.law import build_office_law
 from ipchain.rights.register_files.reading import read_register
 from ipchain.rights.register_files.records import Hints, UnreadableRegister
 from ipchain.scenario.data.offices import load_profile
+from ipchain.scenario.data.st3 import load_st3_offices
 from tests.support.scenario.plain_tables import read_plain
 from tests.support.scenario.register_files import TODAY, read, table, written
 
@@ -330,3 +331,32 @@ def test_one_designated_country_in_each_row_may_be_the_office(heading):
     assert "may give the office of each right" in read_error(register)
     assert list_numbers(read(register.replace(",JP", ",JP; US"), "IB")) == ["7", "8"]
     assert list_numbers(read(register, "IB")) == ["7", "8"]
+
+
+def test_every_code_of_st3_shows_the_office_unless_it_is_a_usual_abbreviation():
+    numbers = [f"{code}1234567" for code in load_st3_offices()]
+    result = read(table(*({"number": number} for number in numbers)), "US")
+
+    assert {number[:2] for number in list_numbers(result)} == {"DM", "IR", "NA", "NR", "SN", "TM"}
+    assert {field for _, field in list_refusals(result)} == {"office"}
+
+
+@pytest.mark.parametrize(
+    ("office", "number"),
+    [("AT", "AM 1234/2020"), ("DK", "VA 2020 01234"), ("IT", "TO2010C000123"), ("MX", "MX/a/2020/001234")],
+)
+def test_an_offices_own_series_is_foreign_only_elsewhere(office, number):
+    register = table({"number": number}, {"number": "7"})
+
+    assert (read(register, office).refused, list_refusals(read(register, "GB"))) == ((), [(number, "office")])
+
+
+def test_every_country_of_st3_may_stand_above_a_group_of_rows():
+    names = [
+        office.en.partition(" (")[0].partition(",")[0] for office in load_st3_offices().values() if not office.name
+    ]
+    groups = "".join(f"United States\n{name}\n{number},A,Filed,Ann\n" for number, name in enumerate(names, 100))
+    result = read(f"Number,Mark,Status,Owner\n7,A,Filed,Ann\n{groups}", "US")
+
+    assert list_numbers(result) == ["7"]
+    assert [field for _, field in list_refusals(result)] == ["office"] * len(names)
