@@ -144,6 +144,8 @@ DEALINGS = """number,kind,words,owner,status,classes,licences,pledges
 3,design,Chair,Aurora Ltd,registered,,Cirrus Ltd (unspecified),Kelvor Bank (undated)
 4,trade-mark,VEGA,Aurora Ltd,ceased,9,,
 5,trade-mark,LUNA,Aurora Ltd,discontinued,9,,
+6,patent,Pump,Aurora Ltd,ceased,,,
+7,patent,Gear,Aurora Ltd,discontinued,,,
 """
 
 
@@ -183,7 +185,8 @@ def test_what_is_not_known_comes_back_from_st96_as_not_known(encumbered, tmp_pat
     for number in "123":
         assert [(licence.exclusive, licence.start) for licence in rights[number].licences] == [(None, None)]
         assert [pledge.entered for pledge in rights[number].pledges if pledge.pledgee == "Kelvor Bank"] == [None]
-    assert [rights[number].state for number in "45"] == ["ceased", "discontinued"]
+    assert [rights[number].state for number in "4567"] == ["ceased", "discontinued"] * 2
+    assert (rights["6"].registered, rights["6"].expires) == (None, None)
 
 
 def test_an_undated_pledge_has_no_rank_beside_another_imported_one(encumbered):

@@ -363,7 +363,10 @@ class _Writer:
                 events.append(_format_event(codes, extract.state_since))
 
         # No event states the present owner, so owners, licences and term each become an event on the day of export.
-        state_code, _, stage, _ = codes
+        state_code, previous_stage, stage, _ = codes
+        # An undated end has no event of its own, so these must show whether it followed a grant.
+        if extract.state_since or extract.phase is not Phase.ENDED:
+            previous_stage = stage
         renewal_due = _leaf("pat:RenewalDueDate", extract.expiry_date)
         renewal_blocked = _leaf("pat:RenewalBlockedIndicator", _format_boolean(extract.is_last_term))
         # Offices give the next annual fee as the date of renewal, so only the last one states the expiry.
@@ -382,7 +385,9 @@ class _Writer:
             end_event,
         ):
             if event_data:
-                events.append(_format_event((state_code, stage, stage, key_event), self._export_day, event_data))
+                events.append(
+                    _format_event((state_code, previous_stage, stage, key_event), self._export_day, event_data)
+                )
         return events
 
     def _format_owners(self, tag: str, extract: RegisterExtract) -> str:

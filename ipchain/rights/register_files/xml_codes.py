@@ -58,6 +58,7 @@ STAGES: Final = {
     "1": "filed", "2": "examination", "3": "pre-grant-challenge", "4": "in-force", "5": "post-grant-challenge",
 }  # fmt: skip
 """The stages of an active right in ST.27."""
+STAGES_AFTER_GRANT: Final = frozenset({"4", "5"})
 
 KIND_SYNONYMS: Final = {
     **dict.fromkeys(

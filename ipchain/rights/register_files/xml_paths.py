@@ -200,6 +200,7 @@ _SCOPES: Final[Mapping[str, Mapping[str, str]]] = {
         "period": "PeriodLimitationText",
         "is_sublicence": "SublicenceIndicator RelatedLicenceIdentifier",
         "stage": "StatusEventCode/CurrentStageCode",
+        "previous_stage": "StatusEventCode/PreviousStageCode",
         "state_code": "StatusEventCode/StateCode",
         "event": "StatusEventCode/DetailedEventCode",
         "words": "**/InventionTitle",

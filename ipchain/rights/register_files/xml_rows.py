@@ -192,7 +192,8 @@ class XmlRowBuilder:
                 fields.pop("ended", None)
             elif details.get("state_code") in {"N", "T"} and fields.get("status") not in {"N", "T"}:
                 fields["status"] = details["state_code"]
-                fields["state"] = "ceased" if "registered" in fields else "discontinued"
+                was_granted = "registered" in fields or details.get("previous_stage") in codes.STAGES_AFTER_GRANT
+                fields["state"] = "ceased" if was_granted else "discontinued"
                 if is_change_of_state:
                     fields["ended"] = details.get("ended", day)
             if fields.get("state") != previous_state:
