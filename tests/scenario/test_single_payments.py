@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 
 import ipchain
+from ipchain.errors import UsageError
 from ipchain.foundation.encoding import encode
 from ipchain.ledger.transaction import SignedTransaction, Transaction
 from ipchain.problems import render
@@ -233,35 +234,31 @@ def test_nothing_is_owed_after_a_single_payment():
     assert ipchain.run(ipchain.load_text(text, "fees")).ask("owed", "Ann").value["owes"] == []
 
 
-def write_delayed_payment(until, dated_by, fault="crash: DE"):
-    """The last day for this fee is 31 July 2024."""
-    faults = f"dated_by: {dated_by}\nfaults: [{{from: 2024-07-20, until: {until}, {fault}}}]\n"
-    steps = (*granted("DE"), pay("2024-07-25", "DE", outcome=""), step("2024-12-02", "query", "DE"))
-    return write("DE, FR, GB", *steps, more=faults)
+def write_outage(fault, since="2024-07-20", until="2024-09-02"):
+    return f"{{at: {since}, until: {until}, {fault}}}"
 
 
+@pytest.mark.sampled(4)
 @pytest.mark.parametrize(
-    ("until", "dated_by", "is_refused"),
-    [("2024-09-02", "receipt", True), ("2024-08-02", "receipt", False), ("2024-08-02", "order", True)],
-)
-def test_a_payment_that_a_fault_can_make_late_needs_played_fees(until, dated_by, is_refused):
-    scenario, problems = parse(write_delayed_payment(until, dated_by), "fees")
-    messages = [problem.message for problem in problems if problem.code == "E209"]
-
-    assert (scenario is None) == is_refused
-    assert any("past 2024-07-31" in message and translate_message(message, "zh") for message in messages) == is_refused
-
-
-@pytest.mark.parametrize(
-    ("fault", "is_refused"),
+    ("dated_by", "faults", "is_refused"),
     [
-        ("crash: GB", False),
-        ("crash: [FR, GB]", True),
-        ("partition: [[DE, FR], [GB]]", False),
-        ("partition: [[DE], [FR, GB]]", True),
-        ("loss: 5 %", False),
+        ("receipt", [write_outage("crash: FR"), write_outage("crash: GB", since="2024-07-22")], True),
+        ("receipt", [write_outage("crash: DE")], True),
+        ("receipt", [write_outage("crash: DE", until="2024-07-29"), write_outage("pause: DE", "2024-07-28")], True),
+        ("receipt", [write_outage("partition: [[DE], [FR, GB]]")], True),
+        ("receipt", [write_outage("crash: DE", until="2024-08-02")], False),
+        ("order", [write_outage("crash: DE", until="2024-08-02")], True),
+        ("receipt", [write_outage("crash: GB")], False),
+        ("receipt", [write_outage("partition: [[DE, FR], [GB]]")], False),
+        ("receipt", ["{at: 2024-07-20, crash: DE}"], True),
     ],
 )
-def test_only_a_fault_that_holds_up_the_office_delays_its_payment(fault, is_refused):
-    _, problems = parse(write_delayed_payment("2024-09-02", "receipt", fault), "fees")
-    assert any("past 2024-07-31" in problem.message for problem in problems) == is_refused
+def test_a_payment_that_faults_make_late_needs_played_fees(dated_by, faults, is_refused):
+    steps = (*granted("DE"), pay("2024-07-25", "DE", outcome=""), step("2024-12-02", "query", "DE"))
+    text = write("DE, FR, GB", *steps, more=f"dated_by: {dated_by}\nfaults: [{', '.join(faults)}]\n")
+    if not is_refused:
+        ipchain.run(ipchain.load_text(text, "fees")).assert_holds()
+        return
+
+    with pytest.raises(UsageError, match=r"the payment in line 10 past 2024-07-31.*fees: played"):
+        ipchain.run(ipchain.load_text(text, "fees"))

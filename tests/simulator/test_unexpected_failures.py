@@ -217,6 +217,19 @@ def test_an_unfinished_import_does_not_pass_until_its_line_is_pasted(tmp_path):
     assert ipchain.run(write_scenario(tmp_path, text + OFFICE_DOWN, read_suggestions(check.values.hint.en))).ok
 
 
+def test_an_import_that_never_began_does_not_pass_until_its_line_is_pasted(tmp_path):
+    (tmp_path / "de.csv").write_text("number,mark,owner,filing date,status\n2020000001,A,Acme,2020-01-10,filed\n")
+    text = (
+        "ipchain: 1\ntitle: Import\noffices: [DE, FR, JP]\nparties: [Ann]\nfaults: [{at: 0 s, crash: JP}]\n"
+        "holdings: {DE: {files: de.csv, after: filing}}\nsteps:\n  - {id: filing, at: 1 s, expect: not-committed,\n"
+        "     register: {right: pump, kind: patent, at_office: JP, owner: Ann}}\n"
+    )
+
+    (check,) = list_unexpected(ipchain.run(write_scenario(tmp_path, text)))
+    assert (check.id, check.values.observed.en) == ("unfinished-steps", "1 record not imported")
+    assert ipchain.run(write_scenario(tmp_path, text, read_suggestions(check.values.hint.en))).ok
+
+
 def test_only_the_ledger_that_failed_has_the_verdict(tmp_path):
     write_scenario(tmp_path, TWO_LEDGERS + SOUTH_STALLS, [NORTH_EXPECTED])
     output = commands.ipchain("run", "story.ipchain.yaml", "--json", cwd=tmp_path)

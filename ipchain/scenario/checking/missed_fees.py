@@ -1,24 +1,18 @@
 """Refuse a step that tells of a missed fee, in a scenario in which that fee counts as paid."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
-from typing import Final
+from typing import Final, NamedTuple
 
-from msgspec.structs import replace
-
-from ipchain.foundation.names import OfficeId, RightId
-from ipchain.rights.calendar import add_term
+from ipchain.foundation.names import RightId
 from ipchain.rights.duties import DutySchedule, Instalment, find_tracked_duty
 from ipchain.rights.law import OfficeLaw
-from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, DatedBy
+from ipchain.rights.receipt import Receipt
 from ipchain.rights.right import Right
 from ipchain.scenario.checking.dry_run import execute_steps
-from ipchain.scenario.checking.step_dates import estimate_step_dates, find_earliest_step_times
 from ipchain.scenario.model import Scenario
-from ipchain.scenario.parts import has_quorum_without, split_by_ledger
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.expectations import Outcome
-from ipchain.scenario.sections.faults import Fault, Partition, TargetRole
 from ipchain.scenario.sections.steps import Pay, Step, assign_ids
 from ipchain.scenario.sections.steps.completion import find_played_payments
 from ipchain.scenario.sections.steps.duties import PERIODIC_DUTIES, PLAY_FEES_REMEDY
@@ -27,25 +21,22 @@ _NOT_PAYABLE: Final = ("too-early", "nothing-owed")
 _FAULTY_PAYMENT: Final = ("amount-short", "other-currency", "not-owner")
 
 
+class _Forecast(NamedTuple):
+    """A step in a run without faults: the `day` on which it counts, the unpaid `fees`, and the story's last day."""
+
+    step: Step
+    receipt: Receipt
+    right: Right
+    day: date
+    fees: Sequence[Instalment]
+    end_date: date
+
+
 def check_missed_fees(top: ParsedMapping, scenario: Scenario, report: ProblemReport) -> None:
     """Report a payment that comes too late or is never made good, and a restoration, if the fee is not played."""
     blocks = dict(assign_ids(top.blocks("steps"), "step"))
     steps = {step.id: step for step in _list_doubtful_steps(scenario) if step.id in blocks}
-    if not steps:
-        return
-
-    ledger = execute_steps(scenario)
-    for entry, receipt in ledger.executed_entries:
-        step = steps.get(receipt.reference)
-        right = ledger.registers.right(RightId(receipt.right))
-        if step is None or right is None:
-            continue
-        day = receipt.effective_on or date.fromordinal(entry.content.legal_date)
-        if not receipt.reason:  # judge an accepted payment by what was unpaid without it
-            right = right.with_items(payments=tuple(paid for paid in right.items.payments if paid.reference != step.id))
-        duties = (step.act.duty,) if isinstance(step.act, Pay) else PERIODIC_DUTIES
-        law = ledger.laws[step.office]
-        fees = [fee for duty in duties for fee in _list_unpaid_fees(right, duty, law, day)]
+    for step, receipt, right, day, fees, end_date in _forecast_fees(scenario, steps):
         past_fees = [fee for fee in fees if fee.last_day < day]
         next_fee = next((fee for fee in fees if fee.last_day >= day), None)
 
@@ -59,39 +50,36 @@ def check_missed_fees(top: ParsedMapping, scenario: Scenario, report: ProblemRep
         elif past_fees and receipt.reason == "nothing-to-restore":
             message = f"there is nothing to restore: the fees of '{step.right}' at {step.office} count as paid"
             report.add("E209", position, message, PLAY_FEES_REMEDY)
-        elif next_fee and receipt.reason in _FAULTY_PAYMENT and _is_missed(next_fee, right, step, ledger.today):
+        elif next_fee and receipt.reason in _FAULTY_PAYMENT and _is_missed(next_fee, right, step, end_date):
             message = f"this payment is refused ({receipt.reason}), but its fee would still count as paid"
             report.add("E209", position, message, PLAY_FEES_REMEDY)
-        elif next_fee and step.verb == "pay" and _can_be_delayed(step, day, next_fee.last_day, law.dated_by, scenario):
-            message = f"a fault can delay this payment past {next_fee.last_day}, but its fee would still count as paid"
-            report.add("E209", position, message, PLAY_FEES_REMEDY)
 
 
-def _can_be_delayed(payment: Step, day: date, last_day: date, dated_by: DatedBy, scenario: Scenario) -> bool:
-    """Return whether a fault that is present on this day lasts so long that the payment would count too late."""
-    if dated_by.model == "receipt":
-        last_day = max(last_day, add_term(day, dated_by.at_most or DEFAULT_RECEIPT_LIMIT))
-
-    due_us = find_earliest_step_times(scenario.steps)
-    for fault in scenario.faults:
-        from_us = due_us.get(fault.after or "", fault.from_us or 0)
-        until_us = min(from_us + fault.for_us, scenario.duration_us)
-        if from_us <= due_us[payment.id] < until_us and _holds_up(fault, payment.office, scenario):
-            delayed = replace(payment, at_us=until_us, after=None)
-            steps = tuple(delayed if step is payment else step for step in scenario.steps)
-            if estimate_step_dates(steps, scenario.calendar, scenario.clock)[payment.id] > last_day:
-                return True
-    return False
+def find_payment_deadlines(scenario: Scenario) -> Iterator[tuple[Step, date]]:
+    """Yield each payment of a fee that is not played and that would be accepted without faults, with its last day."""
+    steps = {step.id: step for step in _list_doubtful_steps(scenario) if step.verb == "pay"}
+    for forecast in _forecast_fees(scenario, steps):
+        if not forecast.receipt.reason:
+            yield from ((forecast.step, fee.last_day) for fee in forecast.fees if fee.last_day >= forecast.day)
 
 
-def _holds_up(fault: Fault, office: OfficeId, scenario: Scenario) -> bool:
-    """Return whether the fault can keep this office from committing. Any office may have the role of its target."""
-    if fault.effect in {"degrades", "byzantine"}:
-        return False
-    groups = fault.what.groups if isinstance(fault.what, Partition) else ()
-    absent = tuple(code for group in groups if office not in group for code in group) or fault.target
-    part = next(part for part in split_by_ledger(scenario) if any(member.code == office for member in part.offices))
-    return isinstance(absent, TargetRole) or office in absent or not has_quorum_without(absent, part)
+def _forecast_fees(scenario: Scenario, steps: Mapping[str, Step]) -> Iterator[_Forecast]:
+    """Execute the scenario without faults, and yield the unpaid fees that each of these steps would meet."""
+    if not steps:
+        return
+
+    ledger = execute_steps(scenario)
+    for entry, receipt in ledger.executed_entries:
+        step = steps.get(receipt.reference)
+        right = ledger.registers.right(RightId(receipt.right))
+        if step is None or right is None:
+            continue
+        day = receipt.effective_on or date.fromordinal(entry.content.legal_date)
+        if not receipt.reason:  # judge an accepted payment by what was unpaid without it
+            right = right.with_items(payments=tuple(paid for paid in right.items.payments if paid.reference != step.id))
+        duties = (step.act.duty,) if isinstance(step.act, Pay) else PERIODIC_DUTIES
+        fees = [fee for duty in duties for fee in _list_unpaid_fees(right, duty, ledger.laws[step.office], day)]
+        yield _Forecast(step, receipt, right, day, fees, ledger.today)
 
 
 def _list_doubtful_steps(scenario: Scenario) -> Iterator[Step]:

@@ -36,6 +36,7 @@ from ipchain.scenario.sections.steps import (
 )
 from ipchain.scenario.yaml.writing import format_inline_mapping
 from ipchain.sentences.sentence import Count
+from ipchain.simulator.facts.late_payments import check_late_payments
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.facts.stalls import has_lost_quorum_with_work_left, has_stalled
 from ipchain.simulator.result import Result
@@ -57,8 +58,13 @@ class _Violation(NamedTuple):
 
 
 def add_unexpected_failures(result: Result) -> Result:
-    """Add a failed check for unexpected violations, and an untested one for a stall or for steps without a result."""
+    """Add a failed check for unexpected violations, and an untested one for a stall or for steps without a result.
+
+    Raises UsageError if a fault has made the legal result wrong, by delaying the payment of a fee that is not played.
+    """
     run = RunFacts(result)
+    check_late_payments(run)
+
     scenario = result.scenario
     if scenario.compares_faults or not all(expectation.runs.is_all for expectation in scenario.expect):
         # Failures are what this comparison measures. Without a fault, its story must still be played.
@@ -313,8 +319,10 @@ def _judge_imports(run: RunFacts) -> Iterator[Verdict]:
     for ledger in run.ledgers.values() or (run,):
         if not ledger.scenario.holdings or not _is_verdict_open(run) or _stands_still(ledger):
             continue
-        imports = ledger.events.apply_fold(ImportTracker()).by_office.values()
-        if count := sum(sum(progress.pending_entries.values()) for progress in imports):
+        imports = ledger.events.apply_fold(ImportTracker()).by_office
+        count = sum(sum(progress.pending_entries.values()) for progress in imports.values())
+        count += sum(len(holdings.rights) for holdings in ledger.scenario.holdings if holdings.office not in imports)
+        if count:
             limit = format_inline_mapping({"metric": _IMPORT_TIME, "below": "1 min"})
             line = format_expectation(run.scenario, "limit", limit, ledger.scenario.ledger, is_optional=True)
             observed = observation_sentence("unexpected.import", count=Count(count), lines=line)
