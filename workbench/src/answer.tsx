@@ -1,10 +1,12 @@
-// The answer panel: the answer, its grounds, and Python's progress. An answer to an earlier text is marked outdated.
+// The answer panel: the answer, its grounds, and Python's progress. An answer to an earlier text is marked outdated,
+// and none is shown beside an error.
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
 import { QuestionHeading } from "./asked";
 import { EarlierAnswer, WhatChanged } from "./changed";
 import { AllSeedsButton, ComparisonTable } from "./comparison";
+import { FileButton } from "./files";
 import { findDecisiveReform, MissingFacts } from "./law";
 import { listEventLines, findRow } from "./lines";
 import { ChangedMeasures, Measures } from "./measures";
@@ -14,11 +16,12 @@ import { replaceIdsByNames } from "./options";
 import { Picture, playhead } from "./picture";
 import { hasRow, OtherProblems } from "./problems";
 import { python } from "./python";
+import { listHintNames } from "./runs";
 import { focus, screen } from "./screen";
 import type { Answer, Localized } from "./site";
-import { listHintNames, type Story } from "./story";
+import type { Story } from "./story";
 import { Numeral } from "./switch";
-import { localise, say, explainNoResult } from "./words";
+import { formatList, localise, say, explainNoResult } from "./words";
 
 /** If the first ground has more characters, the others are collapsed. */
 const MAX_FIRST_GROUND_LENGTH = 150;
@@ -29,7 +32,8 @@ const MAX_HEADLINE_LENGTH = 32;
 const MAX_BOLD_LENGTH = 160;
 
 export function Answers({ story }: { story: Story }) {
-  const answer = story.latest?.answer;
+  const run = story.shownRun;
+  const answer = run?.answer;
   return (
     <section id="answer" tabIndex={-1} aria-label={say("answer")}>
       <QuestionHeading story={story} />
@@ -46,7 +50,7 @@ export function Answers({ story }: { story: Story }) {
         {answer && <FurtherAnswers answer={answer} />}
       </dl>
       <Measures story={story} />
-      {story.latest?.answer.traceHash && <Network story={story} run={story.latest} />}
+      {run?.answer.traceHash && <Network story={story} run={run} />}
       {story.isNeeds ? <AdviceButton story={story} /> : <Picture story={story} />}
     </section>
   );
@@ -288,7 +292,7 @@ export function StickyAnswer({ story }: { story: Story }) {
       addEventListener(name, updateVisibility, { signal: listening.signal, passive: true });
     return () => listening.abort();
   }, []);
-  const { latest: now, before } = story;
+  const { shownRun: now, before } = story;
   if (!isShown || !now) return null;
   const [question] = now.answer.questions;
   return (
@@ -315,18 +319,27 @@ function showProblem(): void {
   document.querySelector(".work .problem")?.scrollIntoView({ block: "nearest" });
 }
 
-function describeStatus({ work, failure, problems, isAnswered, isRunRequested, isNeeds }: Story): string {
+/** The files that the text names and the page lacks: neither the storage nor a link has a dropped file. */
+const listMissingFiles = ({ problems }: Story) => [
+  ...new Set(problems.flatMap(({ inText }) => /^'(.+)' is not attached/.exec(inText.en)?.[1] ?? [])),
+];
+
+function describeStatus(story: Story): string {
+  const { work, failure, problems, isAnswered, isRunRequested, isNeeds } = story;
+  const missingFiles = listMissingFiles(story);
   if (isAnswered && !isRunRequested && !failure) return "";
   if (work === "starting") return say("starting");
   if (work && isNeeds && work.done > 0) return adviceProgress(work);
   if (work) return work.total > 0 ? say("progress", { done: work.done, total: work.total }) : say("working");
   if (failure) return explainNoResult(failure);
+  if (missingFiles.length > 0) return say("needs-files", { files: formatList(missingFiles) });
   if (problems.length > 0) return say("mend");
   return isNeeds ? "" : say("working");
 }
 
 export function Status({ story }: { story: Story }) {
   const { work, failure, problems } = story;
+  const lacksFiles = listMissingFiles(story).length > 0;
   const isRunning = work && work !== "starting" && (!story.isAnswered || story.isRunRequested);
   return (
     <div class={failure || problems.length > 0 ? "status wrong" : "status"}>
@@ -340,7 +353,8 @@ export function Status({ story }: { story: Story }) {
           {say(isRunning ? "stop" : "again")}
         </button>
       )}
-      {problems.some((problem) => hasRow(story, problem)) && (
+      {lacksFiles && <FileButton label={say("choose-file")} />}
+      {!lacksFiles && problems.some((problem) => hasRow(story, problem)) && (
         <button class="link" onClick={showProblem}>
           {say("show-me")}
         </button>

@@ -111,9 +111,10 @@ addEventListener("hashchange", () => {
   void route();
 });
 addEventListener("beforeunload", (event) => {
+  // A slot enters its text only when it loses the focus.
+  document.querySelector<HTMLElement>(".slot input:focus")?.blur();
   if (Story.listOpen().some((story) => !story.isStored)) event.preventDefault();
 });
-addEventListener("pagehide", () => screen.story?.storeIfOverwritten());
 addEventListener("keydown", onKey);
 addEventListener("dragover", (event) => event.preventDefault());
 addEventListener("drop", (event) => {

@@ -4,9 +4,10 @@ import { useEffect, useState } from "preact/hooks";
 
 import { isHiddenJump } from "./days";
 import { openDialog } from "./dialog";
-import { type EventLine, listEventLines, withoutId, findRow } from "./lines";
-import { replaceIdsByNames, findVerb } from "./options";
+import { type EventLine, listEventLines, findRow } from "./lines";
+import { replaceIdsByNames, findVerb, withoutInvented } from "./options";
 import { asNoResult, NoResult } from "./python";
+import { listRenamedParties, withCurrentIds } from "./renames";
 import { focus } from "./screen";
 import { formatPathLabel } from "./settings";
 import type { Answer, Differences } from "./site";
@@ -14,7 +15,7 @@ import { fillTemplate } from "./slots";
 import type { Run, Story } from "./story";
 import { Numeral } from "./switch";
 import { switchedOff } from "./text";
-import { entries, get, isSame } from "./values";
+import { entries, get, isSame, type Mapping } from "./values";
 import { withSeparators, localise, lookUp, getVerbName, say, explainNoResult } from "./words";
 
 /** Further edits of one kind are only counted. */
@@ -44,7 +45,7 @@ export function WhatChanged({ story }: { story: Story }) {
               {say("other-answers")}
             </button>
           )}
-          {story.shippedText && story.undoStack.length > 1 && (
+          {story.shippedText && story.undoStack.at(-1) !== story.shippedText && (
             <button class="link" onClick={refocusAfter(() => story.discard())}>
               {say("discard")}
             </button>
@@ -83,10 +84,31 @@ export function EarlierAnswer({ now, before }: { now: Answer; before: Answer }) 
   );
 }
 
+/** A step or fault with its date, but without the id that the form may add and the captions that it may drop. */
+function getContent({ list, i, value }: EventLine, data: Mapping | null) {
+  const all = entries(data, list);
+  return [{ ...value, id: undefined, label: undefined, why: undefined }, isHiddenJump(all, i - 1) && all[i - 1]?.jump];
+}
+
+/** The changed keys that have no description of their own. A rename also changes the names, the title and captions. */
+function listChangedKeys(before: Mapping | null, after: Mapping | null, { hasRenames }: { hasRenames: boolean }) {
+  const describedKeys = ["steps", "faults", "switched_off", "ask"];
+  const renamedKeys = hasRenames ? ["name", "title", "label", "why"] : [];
+  const serialise = (data: Mapping | null, key: string) =>
+    JSON.stringify({ [key]: get(data, [key]) }, (name, value: unknown) =>
+      renamedKeys.includes(name) ? undefined : value,
+    );
+  return Object.keys({ ...before, ...after }).filter(
+    (key) => !describedKeys.includes(key) && serialise(before, key) !== serialise(after, key),
+  );
+}
+
 function Edits({ story, pinned }: { story: Story; pinned: Run }) {
   const { data, latest: now } = story;
   const currentLines = listEventLines(story, now);
-  const pinnedLines = listEventLines(pinned, pinned);
+  const pinnedData = withCurrentIds(pinned.data, pinned.data, data);
+  const pinnedLines = listEventLines({ data: pinnedData }, pinned);
+  const renames = listRenamedParties(pinned.data, data);
   const findCounterpart = (line: EventLine, lines: EventLine[]) => lines.find(({ id }) => id === line.id);
   const renderEvent = (line: EventLine) => (
     <>
@@ -108,13 +130,9 @@ function Edits({ story, pinned }: { story: Story; pinned: Run }) {
         if (row) return [localise(row.name)];
         return [id.startsWith("assume.") ? say("an-assumption") : id];
       });
-  const withJump = (line: EventLine, { data }: Pick<Run, "data">) => {
-    const all = entries(data, line.list);
-    return [withoutId(line), isHiddenJump(all, line.i - 1) && all[line.i - 1]?.jump];
-  };
   const isChanged = (line: EventLine) => {
     const earlier = findCounterpart(line, pinnedLines);
-    return earlier && !isSame(withJump(earlier, pinned), withJump(line, story));
+    return earlier && !isSame(getContent(earlier, pinnedData), getContent(line, data));
   };
   const listCommonSteps = (lines: EventLine[], others: EventLine[]) =>
     lines
@@ -122,13 +140,13 @@ function Edits({ story, pinned }: { story: Story; pinned: Run }) {
       .sort((first, second) => first.i - second.i)
       .map(({ id }) => id);
   const isQuestionChanged = story.isAnswered && story.before !== pinned;
-  const changedKeys = Object.keys({ ...pinned.data, ...data }).filter(
-    (key) =>
-      !["steps", "faults", "switched_off", "ask"].includes(key) && !isSame(get(data, [key]), get(pinned.data, [key])),
-  );
+  const changedKeys = listChangedKeys(pinnedData, data, { hasRenames: renames.length > 0 });
   const edits: Record<string, ComponentChildren[]> = {
     "you-switched-off": renderSwitchesOnlyIn(switchedOff(data), switchedOff(pinned.data)),
     "you-switched-on": renderSwitchesOnlyIn(switchedOff(pinned.data), switchedOff(data)),
+    "you-renamed": renames.map(([from, to]) =>
+      say("renamed", { from: withoutInvented(from), to: withoutInvented(to) }),
+    ),
     "you-added": currentLines.filter((line) => !findCounterpart(line, pinnedLines)).map(renderEvent),
     "you-removed": pinnedLines.filter((line) => !findCounterpart(line, currentLines)).map(renderEvent),
     "you-changed": [

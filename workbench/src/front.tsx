@@ -1,16 +1,17 @@
 // The front page: the findings, and the shipped questions with the answers of the build. Nothing here needs Python.
 import { searchSite } from "./catalogue";
+import { nameOf } from "./draft";
 import { FileButton } from "./files";
 import type { Match } from "./finder";
 import { FindingCard } from "./finding";
 import { HarmonisationCard, matchesHarmonisation } from "./harmonisation";
 import { CERTIFICATE_FRAGMENT, fragmentOf, START_FRAGMENT } from "./link";
-import { AllQuestions, SearchResults } from "./results";
+import { AllQuestions, findOwnTitle, SearchResults } from "./results";
 import { screen, update } from "./screen";
 import { normalise, hasAll, splitQuery, tokenise } from "./search";
 import { address, findShipped, site } from "./site";
 import { ADVICE_FRAGMENT } from "./start";
-import { nameOf, Story } from "./story";
+import { Story } from "./story";
 import { say } from "./words";
 
 /** The harmonisation table is the last finding of this stream. */
@@ -52,7 +53,7 @@ export function Front() {
   const cardCounts = remainingStreams.map(({ id, findings }) => findings.length + (id === STREAM_OF_TABLE ? 1 : 0));
   const ownStories = Story.changed()
     .filter((name) => !findShipped(name))
-    .map((name) => ({ name, title: Story.findStoredTitle(name) }))
+    .map((name) => ({ name, title: findOwnTitle(name) }))
     .filter(({ name, title }) => hasAll(normalise(`${name} ${title}`), words));
   const search = (text: string) => {
     query = text;

@@ -14,8 +14,8 @@ interface Measure {
 const identify = ({ ledger, key }: Tile) => `${ledger} ${key}`;
 
 /** The measures of the latest run, and then those that only the run before the edits had. */
-function listMeasures({ latest, pinned }: Story): Measure[] {
-  const tiles = latest?.answer.tiles ?? [];
+function listMeasures({ shownRun, pinned }: Story): Measure[] {
+  const tiles = shownRun?.answer.tiles ?? [];
   if (tiles.length === 0) return [];
   // A comparison has no tiles, so nothing is marked in a single run that was made of one.
   const earlierTiles = pinned?.answer.tiles.length ? pinned.answer.tiles : tiles;

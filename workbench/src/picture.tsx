@@ -22,7 +22,7 @@ export function Picture({ story, isBar }: { story: Story; isBar?: boolean }) {
   const [loads, setLoads] = useState(0);
   const [tries, setTries] = useState(0);
   const missing = useMissing("picture.html", tries);
-  const [picture, before] = [story.latest, story.before].map(
+  const [picture, before] = [story.shownRun, story.before].map(
     (run) => run?.answer.picture && localise(run.answer.picture),
   );
   useLayoutEffect(() => {

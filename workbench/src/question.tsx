@@ -5,6 +5,7 @@ import { Answers, StickyAnswer, Status } from "./answer";
 import { openDialog } from "./dialog";
 import { Editor, getTitle } from "./editor";
 import { NeedsForm } from "./needs";
+import { OtherProblems } from "./problems";
 import { Report } from "./report";
 import { SaveMenu, share } from "./saving";
 import { focus, screen, showTab, type Tab } from "./screen";
@@ -16,7 +17,10 @@ export function Question({ story }: { story: Story }) {
   const title = getTitle(story);
   useEffect(() => story.scheduleHints(), [story]);
   return (
-    <main key={story.token} class={`question on-${tab}${story.isAnswered ? "" : " stale"}`}>
+    <main
+      key={story.token}
+      class={`question on-${tab}${story.isAnswered ? "" : " stale"}${story.shownRun ? "" : " no-results"}`}
+    >
       <h1 tabIndex={-1} lang={langOf(title)}>
         {localise(title)}
       </h1>
@@ -45,8 +49,9 @@ function ReportPage({ story }: { story: Story }) {
   return (
     <div class="page">
       <Status story={story} />
-      {story.latest && !story.isAnswered && <p class="none">{say("page-last")}</p>}
-      {story.latest && <Report story={story} run={story.latest} />}
+      <OtherProblems story={story} />
+      {story.shownRun && !story.isAnswered && <p class="none">{say("page-last")}</p>}
+      {story.shownRun && <Report story={story} run={story.shownRun} />}
     </div>
   );
 }

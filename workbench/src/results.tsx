@@ -1,18 +1,24 @@
 // The lists of the front page: all questions by stream, or the results of a search with the best first.
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 
 import { summariseAnswer } from "./catalogue";
 import { officeOption } from "./country";
+import { findOwnText } from "./draft";
 import type { Match, SearchResult } from "./finder";
+import { deriveOwnScenario } from "./inherited";
 import { fragmentOf, START_FRAGMENT } from "./link";
 import { findCase, findShipped, listQuestions, type Localized, type Question, site } from "./site";
-import { Story } from "./story";
+import { asText } from "./values";
 import { formatList, langOf, localise, say } from "./words";
 
 /** Matches that only come near the query soon become arbitrary. */
 const MAX_NEAREST = { question: 5, case: 2 };
 /** Further cases are collapsed. */
 const MAX_VISIBLE_CASES = 6;
+
+/** The title of a scenario that is kept in this browser, as its own page shows it. */
+export const findOwnTitle = (id: string) => asText(deriveOwnScenario(findOwnText(id) ?? "").data?.title) || id;
 
 export function AllQuestions({ streams, isOpen }: { streams: { id: string; name: string }[]; isOpen: boolean }) {
   return (
@@ -95,7 +101,9 @@ function Cases({ matches, title }: { matches: Match[]; title: string }) {
         {matches.slice(0, isExpanded ? undefined : MAX_VISIBLE_CASES).map(({ document: { name } }) => (
           <li key={name}>
             <a href={fragmentOf(name)}>
-              <span>{findCase(name)?.title}</span> {findCase(name)?.answer}
+              <Entry name={name} title={{ en: findCase(name)?.title ?? "" }}>
+                {findCase(name)?.answer}
+              </Entry>
             </a>
           </li>
         ))}
@@ -115,16 +123,28 @@ function splitAnswer(gist: Localized): string[] {
   return (hasReason && /^(.*?(?:[:.] |[：。]))(.*)/s.exec(localise(gist))?.slice(1)) || [localise(gist)];
 }
 
+/** A shipped title and answer. An edited scenario has its own title instead, and no answer, which would need a run. */
+function Entry({ name, title, children }: { name: string; title: Localized; children: ComponentChildren }) {
+  const isEdited = findOwnText(name) !== null;
+  const ownTitle = isEdited ? findOwnTitle(name) : title.en;
+  const shownTitle = ownTitle === title.en ? title : { en: ownTitle };
+  return (
+    <>
+      <span lang={langOf(shownTitle)}>{localise(shownTitle)}</span> {isEdited ? <i>{say("changed")}</i> : children}
+    </>
+  );
+}
+
 function QuestionListItem({ question, offices }: { question: Question; offices: string[] }) {
   const { title, register } = question.answer;
   const [first, rest] = splitAnswer(summariseAnswer(question));
   return (
     <li>
       <a href={fragmentOf(question.name)}>
-        <span lang={langOf(title)}>{localise(title)}</span>{" "}
-        <strong class={register === "whole" ? "" : "broken"}>{first}</strong>
-        {rest}
-        {Story.changed().includes(question.name) && <i>{say("changed")}</i>}
+        <Entry name={question.name} title={title}>
+          <strong class={register === "whole" ? "" : "broken"}>{first}</strong>
+          {rest}
+        </Entry>
         {offices.length > 0 && <i>{offices.map((code) => officeOption(code).label).join(", ")}</i>}
       </a>
     </li>

@@ -2,6 +2,7 @@
 // `#/start` and `#/start/question` begin a new story, `#/certificate` verifies a certificate, and
 // `#/harmonisation` and `#/harmonisation/cell` show the harmonisation table.
 // While a story is shown, the address is its link.
+import { nameOf } from "./draft";
 import { MAX_TEXT_BYTES, formatSize } from "./limits";
 import {
   buildLink,
@@ -14,11 +15,14 @@ import {
 } from "./link";
 import { focus, type Screen, screen, update } from "./screen";
 import { loadShownId, storeShownId } from "./storage";
-import { nameOf, Story } from "./story";
+import { Story } from "./story";
 import { say } from "./words";
 
 /** The link is written this long after the last keystroke, because browsers limit how often the address may change. */
 const ADDRESS_PAUSE_MS = 600;
+
+/** The state of an entry in the browser's history. `isStored`: the storage had the text of its address. */
+type HistoryEntry = Partial<Pick<Story, "id" | "token" | "isStored">> | null;
 
 /** The fragment that the page has followed or written. Any other is a navigation that `route` has yet to follow. */
 let currentHash = "";
@@ -35,7 +39,7 @@ export async function route({ isPageLoad = false } = {}): Promise<void> {
   const { hash } = location;
   const [encoded = "", version, packed = ""] = hash.slice(1).split("/");
   if (isPageLoad && version && !packed) restoreHistoryEntry();
-  // Back and Forward lead to a story as it is now. A reload shows the text in the address, which may not be stored.
+  // Back and Forward lead to a story as it is now. A reload needs the text in the address, which may not be stored.
   const visited = isPageLoad && packed ? undefined : findVisitedStory();
   if (visited) return visited === screen.story ? adoptAddress() : show(visited);
   try {
@@ -50,9 +54,8 @@ export async function route({ isPageLoad = false } = {}): Promise<void> {
       const text = version === "1" ? await unpackLink(packed) : "";
       if (!text.trim()) throw new Error("no story");
       if (location.hash !== hash) return;
-      // Versions that differ only in a confidential text have the same link.
-      const reloaded = findVisitedStory();
-      if (reloaded?.name === name && reloaded.linkText === text) show(reloaded);
+      const reloaded = findReloadedStory(name, text);
+      if (reloaded) show(reloaded);
       else showText(name, text, { isLink: true });
     }
   } catch (error) {
@@ -81,20 +84,32 @@ function restoreHistoryEntry(): void {
 
 /** The story that this entry of the browser's history showed, unless it was removed. */
 function findVisitedStory(): Story | undefined {
-  const entry = history.state as { token?: number; id?: string } | null;
+  const entry = history.state as HistoryEntry;
   const id = Story.listOpen().find(({ token }) => token === entry?.token)?.id ?? entry?.id;
   return id && Story.exists(id) ? Story.named(id) : undefined;
+}
+
+/** The story whose link is in the address, also if another tab has edited it since. */
+function findReloadedStory(name: string, linkText: string): Story | undefined {
+  const story = findVisitedStory();
+  if (story?.name !== name) return undefined;
+  // Versions that differ only in a confidential text have the same link.
+  if (story.linkText === linkText) return story;
+  // Otherwise the address may have the only copy of its text.
+  if (!story.isChanged || !(history.state as HistoryEntry)?.isStored) return undefined;
+  story.notice = "newest-text";
+  return story;
 }
 
 /** Make the address the link of the story shown. Until that is packed it is incomplete, never an earlier text's. */
 export function updateAddress(): void {
   const { story } = screen;
   if (!story || location.hash !== currentHash) return;
-  const { id, token, name, text } = story;
+  const { id, token, isStored, name, text } = story;
   if (addressed?.id === id && addressed.text === text) return;
 
   const replaceAddress = (address: string) => {
-    history.replaceState({ id, token, tab: screen.tab }, "", address);
+    history.replaceState({ id, token, isStored, tab: screen.tab }, "", address);
     storeShownId(id);
     currentHash = location.hash;
   };

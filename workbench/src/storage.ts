@@ -11,20 +11,20 @@ function tryStorage<T>(use: (storage: Storage) => T, { ofTab = false } = {}): T 
   }
 }
 
-export const loadStored = (key: string) => tryStorage((storage) => storage.getItem(PREFIX + key));
+export const loadStored = (key: string, { ofTab = false } = {}) =>
+  tryStorage((storage) => storage.getItem(PREFIX + key), { ofTab });
 
-/** Store a text, or remove it for null. False if that failed. */
-export function store(key: string, text: string | null): boolean {
-  tryStorage((storage) => (text === null ? storage.removeItem(PREFIX + key) : storage.setItem(PREFIX + key, text)));
-  return loadStored(key) === text;
+/** Store a text, or remove it for null. False if that failed. With `ofTab`, it lasts only as long as this tab. */
+export function store(key: string, text: string | null, { ofTab = false } = {}): boolean {
+  const write = (storage: Storage) =>
+    text === null ? storage.removeItem(PREFIX + key) : storage.setItem(PREFIX + key, text);
+  tryStorage(write, { ofTab });
+  return loadStored(key, { ofTab }) === text;
 }
 
 /** The id of the story that this tab showed last. Empty if it has shown another page since. */
-export const loadShownId = () => tryStorage((storage) => storage.getItem(`${PREFIX}shown`), { ofTab: true });
-
-export function storeShownId(id: string): void {
-  tryStorage((storage) => storage.setItem(`${PREFIX}shown`, id), { ofTab: true });
-}
+export const loadShownId = () => loadStored("shown", { ofTab: true });
+export const storeShownId = (id: string) => store("shown", id, { ofTab: true });
 
 /** List the stored keys that start with `beginning`, without it. */
 export function listStoredKeys(beginning: string): string[] {

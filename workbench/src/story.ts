@@ -1,12 +1,25 @@
-// One open scenario. Its text is the only state: all else is Python's result for that text, or for an earlier one.
+// One open scenario and its runs. Its text is the only state: all else is Python's result for it, or for an earlier one.
+import { Draft, findFreeId, findOwnText, findShippedText, nameOf, openDrafts } from "./draft";
 import { deriveOwnScenario, type OwnScenario } from "./inherited";
-import { ALL_SEEDS, COMPARED_SEEDS, RUN_TIMEOUT_S, MAX_TEXT_BYTES, formatSize } from "./limits";
+import { ALL_SEEDS, COMPARED_SEEDS } from "./limits";
 import { fromBase64 } from "./link";
 import { asNoResult, type Files, NoResult, type Progress, python, hintPython } from "./python";
 import { redact } from "./redaction";
+import { withCurrentIds } from "./renames";
+import {
+  addPaths,
+  buildRequest,
+  findPrebuiltRun,
+  isRunOf,
+  listHintNames,
+  loadAllSeedsRun,
+  locateProblems,
+  type Problem,
+  type Run,
+  storeAllSeedsRun,
+} from "./runs";
 import { screen, update } from "./screen";
 import {
-  type Answer,
   type Certificates,
   type CurrentText,
   type Differences,
@@ -14,15 +27,14 @@ import {
   type PrebuiltRuns,
   loadPrebuiltRuns,
   type Reply,
-  findCase,
   findShipped,
   site,
-  type SlotError,
 } from "./site";
-import { store, loadStored, listStoredKeys } from "./storage";
-import { isNeedsFile, toOffset, pathsAt, parseValues, switchedOff, withSwitchToggled } from "./text";
-import { asText, isSame, type Mapping, getOwn, type Path } from "./values";
+import { isNeedsFile, parseValues, withSwitchToggled } from "./text";
+import { isSame, type Mapping } from "./values";
 import { say } from "./words";
+
+export type { Problem, Run };
 
 declare module "./screen" {
   interface Screen {
@@ -30,27 +42,8 @@ declare module "./screen" {
   }
 }
 
-export interface Run {
-  text: string;
-  data: Mapping | null;
-  files: Files;
-  answer: Answer;
-  /** The seeds that Python was asked for; missing in a prebuilt run. */
-  seeds?: number;
-  /** By language, the reports of a run of all seeds. Python may forget that run, and repeating it takes minutes. */
-  reports?: Map<string, string>;
-  /** By switch. They belong to the run, so that none survives an edit. */
-  hints: Map<string, Hint>;
-}
-
-export interface Problem extends SlotError {
-  path: Path;
-}
-
 /** A run starts this long after the last keystroke. */
 const TYPING_PAUSE_MS = 300;
-/** Keystrokes without such a pause between them are undone together. */
-const BURST_MS = 1500;
 /** An edit cancels the run in progress once that is this old: starting a new Python takes about as long. */
 const PATIENCE_MS = 5000;
 
@@ -62,39 +55,9 @@ const MAX_CACHED_RUNS = 40;
 /** Python decides which editions are older. Only such texts need to wait for it. */
 const MAY_NAME_EDITION = /\blaw\W+\d{4}-\d\d\b/;
 
-const openStories = new Map<string, Story>();
-
-/**
- * A story is stored under its id: its name, or `name~2`, `name~3` for further versions. All versions run under the
- * same name, because the trace hash and a shipped story's files depend on it.
- */
-export const nameOf = (id: string) => id.replace(/~\d+$/, "");
-
-const findShippedText = (name: string) => (findShipped(name) ?? findCase(name))?.text ?? "";
-
-/** The user's text under this id; null if the id is free. */
-function findOwnText(id: string): string | null {
-  const story = openStories.get(id);
-  return story && !story.isStored ? story.text : loadStored(`story:${id}`);
-}
-
-function findFreeId(name: string): string {
-  let id = name;
-  for (let number = 2; findOwnText(id) !== null; number++) id = `${name}~${number}`;
-  return id;
-}
-
-export class Story {
-  readonly name: string;
-  /** Identifies the story in the browser's history, because a conflict changes its id. */
-  readonly token = Math.random();
-  /** False if the storage is full or forbidden. */
-  isStored = true;
-  /** The key of the sentence that says why the story has just got a free id. */
-  notice: "other-version" | "other-tab" | null = null;
+export class Story extends Draft {
   /** The edition of the law under which the story runs, if an older one has just been removed from its text. */
   newEdition = "";
-  text = "";
   /** The text as values; null if it cannot be shown as sentences. */
   data: Mapping | null = null;
   files: Files = new Map();
@@ -102,6 +65,8 @@ export class Story {
   readonly original: Run | null = null;
   latest: Run | null = null;
   pinned: Run | null = null;
+  /** The run whose results are on the page. An earlier text's stays during an edit, but not once that has an error. */
+  shownRun: Run | null = null;
   /** The switches that have changed the answer, or were used. Their rows are no longer collapsed. */
   readonly mattered = new Set<string>();
   /** Why the hints of the latest run are incomplete. */
@@ -110,25 +75,22 @@ export class Story {
   /** Set while Python starts or works for this story. */
   work: "starting" | Progress | null = null;
   failure: NoResult | null = null;
-  readonly redoStack: string[] = [];
-  readonly undoStack: string[] = [];
 
   /** True once the user has requested a run. Advice is slow, so an edited needs file is only validated until then. */
   isRunRequested = false;
 
-  /** What this tab last read or wrote under the id. Any other text there comes from another tab. */
-  private storedText: string | null = null;
   private derived: { text: string; language: string; own: OwnScenario } | undefined;
-  private typedAt = -Infinity;
   private beganAt = 0;
   private timer = 0;
   private isHinting = false;
   private runs: Run[] = [];
+  /** The run of all seeds from before a reload. */
+  private reloadedRun: Run | null;
   private prebuilt: PrebuiltRuns | undefined;
   private readonly loading: Promise<void> | undefined;
 
-  private constructor(public id: string) {
-    this.name = nameOf(id);
+  private constructor(id: string) {
+    super(id);
     const question = findShipped(this.name);
     if (question) {
       this.files = new Map(Object.entries(question.files).map(([file, base64]) => [file, fromBase64(base64)]));
@@ -141,19 +103,20 @@ export class Story {
         answer: question.answer,
         hints: new Map(),
       };
-      this.latest = this.pinned = this.original;
       if (question.answer.switches.length > 0) this.loading = withTimeout(this.load(this.original));
     }
+    this.reloadedRun = loadAllSeedsRun(this.name, this.files);
+    this.pinned = this.original;
+    this.showRun(this.findCachedRun());
   }
 
   /** The story of this id as any tab last left it: shipped, kept in this browser, or empty. */
   static named(id: string): Story {
-    const story = openStories.get(id) ?? new Story(id);
-    openStories.set(id, story);
+    const story = Story.listOpen().find((open) => open.id === id) ?? new Story(id);
+    openDrafts.set(id, story);
     story.notice = null;
     if (story.isStored) {
-      story.storedText = loadStored(`story:${id}`);
-      story.edit(story.storedText ?? story.shippedText);
+      story.readStoredText();
       void story.removeOlderEditions();
     }
     return story;
@@ -169,24 +132,15 @@ export class Story {
 
     const id = findFreeId(name);
     // A discarded story must not hand down its runs, files and Undo.
-    if (text !== findShippedText(name)) openStories.delete(id);
+    if (text !== findShippedText(name)) openDrafts.delete(id);
     const story = Story.named(id);
-    story.edit(text);
+    story.openText(text);
     void story.removeOlderEditions();
     if (id !== name) story.notice = "other-version";
     return story;
   }
 
-  static listOpen = () => [...openStories.values()];
-
-  /** The ids of the stories that differ from what is shipped. */
-  static changed = () =>
-    [...new Set([...listStoredKeys("story:"), ...openStories.keys()])].filter((id) => findOwnText(id) !== null);
-
-  /** The title of a story that is kept in this browser, without opening it. */
-  static findStoredTitle = (id: string) => asText(parseValues(findOwnText(id) ?? "")?.title) || id;
-
-  static exists = (id: string) => Boolean(findOwnText(id) || findShippedText(nameOf(id)));
+  static listOpen = () => [...openDrafts.values()].filter((draft) => draft instanceof Story);
 
   /** What is run and saved. Its description is in the language of the page. */
   get own(): OwnScenario {
@@ -196,21 +150,12 @@ export class Story {
     return this.derived.own;
   }
 
-  get isTyping(): boolean {
-    return performance.now() - this.typedAt < BURST_MS;
-  }
-
   get isAnswered(): boolean {
-    return this.matchesText(this.latest);
+    return isRunOf(this.latest, this.text, this.files);
   }
 
   get isNeeds(): boolean {
     return isNeedsFile(this.text);
-  }
-
-  /** The text of the shipped question or worked case of this name; empty for the user's own story. */
-  get shippedText(): string {
-    return findShippedText(this.name);
   }
 
   /** The text for a link; null if there can be none. A shipped text has no secrets. */
@@ -218,13 +163,12 @@ export class Story {
     return this.isChanged ? redact(this.text) : this.text;
   }
 
-  get isChanged(): boolean {
-    return this.text !== this.shippedText;
-  }
-
   /** The earliest run since `pinned` that answered the current question, unless that is the latest run itself. */
   get before(): Run | undefined {
-    const getQuestion = (run: Run | null) => run?.answer.questions.slice(0, 1).map(({ kind, slots }) => [kind, slots]);
+    const getQuestion = (run: Run | null) =>
+      run?.answer.questions
+        .slice(0, 1)
+        .map(({ kind, slots }) => [kind, withCurrentIds(slots, run.data, this.latest?.data ?? null)]);
     const first = [this.pinned, ...this.runs].find((run) => run && isSame(getQuestion(run), getQuestion(this.latest)));
     return first && first !== this.latest ? first : undefined;
   }
@@ -242,36 +186,15 @@ export class Story {
     this.edit(withSwitchToggled(this.text, name));
   }
 
-  edit(text: string, { isTyping = false } = {}): void {
-    if (text === this.text) return;
-    if (new Blob([text]).size > MAX_TEXT_BYTES) {
-      return update({ note: say("large-text", { most: formatSize(MAX_TEXT_BYTES) }) });
-    }
-    const continues = isTyping && this.isTyping;
-    if (!isTyping) this.notice = null;
-    this.typedAt = isTyping ? performance.now() : -Infinity;
-    if (!continues && this.text) this.undoStack.push(this.text);
-    this.redoStack.length = 0;
-    this.setText(text, isTyping ? TYPING_PAUSE_MS : 0);
-  }
-
-  undo = () => this.moveInHistory(this.undoStack, this.redoStack);
-  redo = () => this.moveInHistory(this.redoStack, this.undoStack);
-
   /** Back to the shipped text, or to none. This can be undone while the page is open. */
   discard(): void {
     this.resetRuns();
     this.edit(this.shippedText);
   }
 
-  /** Before the tab closes: if another tab has overwritten this text, store it under a free id. */
-  storeIfOverwritten(): void {
-    if (this.isChanged && loadStored(`story:${this.id}`) !== null) this.storeText();
-  }
-
   attach(name: string, bytes: Uint8Array): void {
     this.files = new Map([...this.files, [name, bytes]]);
-    this.setText(this.text, 0);
+    this.onChange(true);
   }
 
   requestRun = () => {
@@ -287,7 +210,7 @@ export class Story {
     if (!MAY_NAME_EDITION.test(text)) return;
     const current = await python.call<CurrentText>("remove_older_editions", { text }, new Map()).catch(asNoResult);
     if (current instanceof NoResult || text !== this.text || current.text === text) return;
-    this.setText(current.text, 0);
+    this.setText(current.text);
     this.newEdition = current.edition;
     update();
   }
@@ -323,7 +246,7 @@ export class Story {
           update();
         },
       )
-      .then((result) => this.locateProblems(result, text, files))
+      .then((result) => locateProblems(result, name, text, files))
       .catch(asNoResult);
     this.work = null;
     clearTimeout(this.timer);
@@ -334,11 +257,13 @@ export class Story {
     this.isRunRequested = false;
     if (reply instanceof NoResult) this.failure = reply;
     else if (reply.answer) {
-      this.latest = this.cacheRun({ text, data, files, seeds, answer: reply.answer, hints: new Map() });
-      if (isAllSeeds) this.keepReports(this.latest);
-    } else if (reply.problems.length > 0) this.problems = addPaths(reply.problems, data ? text : "");
-    else if (!isCheck) this.failure = new NoResult("too-long");
-    this.pinned ??= this.latest;
+      const run = this.cacheRun({ text, data, files, seeds, answer: reply.answer, hints: new Map() });
+      this.showRun(run);
+      if (isAllSeeds) this.keepAllSeedsRun(run);
+    } else if (reply.problems.length > 0) {
+      this.problems = addPaths(reply.problems, data ? text : "");
+      this.shownRun = null;
+    } else if (!isCheck) this.failure = new NoResult("too-long");
     update();
     this.scheduleHints();
   }
@@ -348,11 +273,19 @@ export class Story {
     return !this.isRunRequested || (screen.story !== this && python.hasWaitingCall);
   }
 
-  private keepReports(run: Run): void {
+  /** Make its reports, and store it for a reload, unless it was discarded or has files that a reload loses. */
+  private keepAllSeedsRun(run: Run): void {
+    const hasOwnFiles = [...run.files.keys()].some(
+      (file) => run.text.includes(file) && !this.original?.files.has(file),
+    );
+    const storeRun = () => !hasOwnFiles && this.runs.includes(run) && storeAllSeedsRun(this.name, run);
+    storeRun();
     const reports = (run.reports = new Map<string, string>());
     for (const language of Object.keys(site.words)) {
       // After a failure, the report is made when it is opened.
-      this.page(run, language).then((html) => reports.set(language, html), asNoResult);
+      this.page(run, language)
+        .then((html) => reports.set(language, html))
+        .then(storeRun, asNoResult);
     }
   }
 
@@ -388,25 +321,23 @@ export class Story {
     this.prebuilt = await loadPrebuiltRuns(this.name);
     original.answer.picture ??= this.prebuilt?.picture ?? null;
     for (const [name, hint] of Object.entries(this.prebuilt?.hints ?? {})) this.recordHint(original, name, hint);
-    this.latest = this.findCachedRun() ?? this.latest;
+    this.showRun(this.findCachedRun());
     update(this.prebuilt ? {} : { note: say("not-served", { cause: `stories/${this.name}.js` }) });
   }
 
   /** The run of this text, if it is cached or was prebuilt. */
   private findCachedRun(): Run | undefined {
-    const { text, data, original } = this;
-    const cached = [original, this.pinned, ...this.runs].findLast((run) => this.matchesText(run));
-    if (cached || !original || this.files !== original.files) return cached ?? undefined;
-    const originallyOff = switchedOff(original.data);
-    const nowOff = switchedOff(data);
-    const name = [...originallyOff, ...nowOff].find((id) => originallyOff.includes(id) !== nowOff.includes(id)) ?? "";
-    const answer = getOwn(this.prebuilt?.thrown ?? {}, name);
-    const hint = original.hints.get(name);
-    if (!answer || !hint || text !== withSwitchToggled(original.text, name)) return undefined;
-    // Toggling the switch back gives the shipped answer.
-    const { short = null, value = "" } = original.answer.questions[0] ?? {};
-    const back: Hint = { ...hint, finding: "differs", short, value };
-    return this.cacheRun({ text, data, files: this.files, answer, hints: new Map([[name, back]]) });
+    const { text, data, files, original, prebuilt } = this;
+    const cached = [original, this.pinned, this.reloadedRun, ...this.runs].findLast((run) => isRunOf(run, text, files));
+    if (cached || !original || !prebuilt || files !== original.files) return cached ?? undefined;
+    const run = findPrebuiltRun(original, prebuilt, text, data);
+    return run && this.cacheRun(run);
+  }
+
+  private showRun(run: Run | undefined): void {
+    if (!run) return;
+    this.latest = this.shownRun = run;
+    this.pinned ??= run;
   }
 
   private cacheRun(run: Run): Run {
@@ -416,7 +347,9 @@ export class Story {
 
   private resetRuns(): void {
     this.runs = [];
-    this.latest = this.pinned = this.original;
+    this.reloadedRun = null;
+    storeAllSeedsRun(this.name, null);
+    this.latest = this.pinned = this.shownRun = this.original;
     this.mattered.clear();
     for (const [name, hint] of this.original?.hints ?? []) if (hint.differs) this.mattered.add(name);
   }
@@ -438,73 +371,23 @@ export class Story {
     return python.call<string>("page", { ...this.request(run.text, run.seeds), language }, run.files);
   }
 
-  /** True for a run of this text, and of the files that it names. */
-  private matchesText(run: Run | null): boolean {
-    const isFileCurrent = ([name, bytes]: [string, Uint8Array]) =>
-      run?.files.get(name) === bytes || !this.text.includes(name);
-    return run?.text === this.text && [...this.files].every(isFileCurrent);
-  }
+  private request = (text: string, seeds?: number) => buildRequest(this.name, text, seeds);
 
-  /** The lines of a problem must be those of the text that the user sees. */
-  private async locateProblems(reply: Reply, text: string, files: Files): Promise<Reply> {
-    if (reply.problems.length === 0 || this.request(text).text === text) return reply;
-    const checked = await python.call<Reply>("check", { name: this.name, text }, files);
-    return checked.problems.length > 0 ? checked : reply;
-  }
-
-  private request(written: string, seeds = COMPARED_SEEDS) {
-    const { text } = deriveOwnScenario(written);
-    return { name: this.name, text, seeds, wall_time_us: RUN_TIMEOUT_S * 1e6 };
-  }
-
-  private moveInHistory(from: string[], to: string[]): void {
-    const text = from.pop();
-    if (text === undefined) return;
-    to.push(this.text);
-    this.typedAt = -Infinity;
-    this.setText(text, 0);
-  }
-
-  private setText(text: string, delayMs: number): void {
-    this.text = text;
-    this.data = parseValues(text);
+  protected onChange(isEdit: boolean): void {
+    this.data = parseValues(this.text);
     this.problems = [];
     this.newEdition = "";
     this.failure = this.hintFailure = null;
     this.isRunRequested = false;
-    this.storeText();
-    this.latest = this.findCachedRun() ?? this.latest;
+    // The results on the page are another scenario's, unless the user has just edited their text.
+    if (!isEdit) this.shownRun = null;
+    this.showRun(this.findCachedRun());
     clearTimeout(this.timer);
-    if (text) this.timer = window.setTimeout(() => void this.runText(), delayMs);
+    if (this.text) this.timer = window.setTimeout(() => void this.runText(), this.isTyping ? TYPING_PAUSE_MS : 0);
     update({ note: "" });
   }
-
-  /** Store the text. If another tab has stored a different one meanwhile, leave that, and move to a free id. */
-  private storeText(): void {
-    const text = this.isChanged ? this.text : null;
-    const found = loadStored(`story:${this.id}`);
-    if (![null, this.storedText, text].includes(found)) {
-      openStories.delete(this.id);
-      this.id = findFreeId(this.name);
-      openStories.set(this.id, this);
-      this.notice = "other-tab";
-    }
-    this.isStored = store(`story:${this.id}`, text);
-    this.storedText = loadStored(`story:${this.id}`);
-  }
 }
-
-/** What an answer has hints for. The reforms and the listed changes come first: they are few, and always shown. */
-export const listHintNames = ({ switches, law, listedChanges }: Answer) => [
-  ...new Set([...law.reforms, ...listedChanges, ...switches]),
-];
 
 /** Stop waiting after a time, so that no run hangs on a file that the server never sends. */
 const withTimeout = (loading: Promise<void>) =>
   Promise.race([loading, new Promise<void>((resolve) => setTimeout(resolve, PATIENCE_MS))]);
-
-function addPaths(problems: SlotError[], text: string): Problem[] {
-  const offsets = problems.map(({ line, column }) => (line > 0 ? toOffset(text, line, column) : -1));
-  const paths = pathsAt(text, offsets);
-  return problems.map((problem, i) => ({ ...problem, path: paths[i] ?? [] }));
-}
