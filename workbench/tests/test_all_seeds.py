@@ -90,6 +90,25 @@ def test_all_seeds_give_the_report_of_the_command_line(user, tmp_path):
     assert "--seeds 1-4" in user.page.frame_locator(".page iframe").locator(".command").text_content()
 
 
+def test_a_reload_keeps_the_table_and_the_report_until_the_scenario_is_removed(user):
+    open_link(user, VOTES)
+    user.press(word(user, "run-all-seeds"))
+    user.wait("() => !document.querySelector('.all-seeds')")
+    table = user.read(".comparison")
+    user.press("Report")
+    user.see(".page iframe")
+    user.page.reload()
+    user.answer()
+    assert (count_seeds(user), user.read(".comparison")) == ((4, 4), table)
+
+    user.run(COUNT_REPORT_RUNS)
+    user.press("Report")
+    assert "--seeds 1-4" in user.page.frame_locator(".page iframe").locator(".command").text_content()
+    assert user.run("() => globalThis.reportRuns") == 0
+    user.start_again()
+    assert "Two voting rules" not in user.run("() => JSON.stringify(sessionStorage)")
+
+
 def test_stopping_keeps_the_answer_of_one_seed(running):
     running.press(word(running, "stop"))
 

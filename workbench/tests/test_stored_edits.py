@@ -1,10 +1,12 @@
-"""No edit is lost to a link, a file or a second tab, and the address passes on the scenario that is shown."""
+"""No edit is lost to a link, a file, Undo or a second tab, and the address passes on the scenario that is shown."""
 
 import base64
 import json
 import random
+import re
 import time
 import zlib
+from collections import Counter
 from contextlib import ExitStack
 
 import pytest
@@ -28,6 +30,11 @@ ONE_TEXT_PER_NAME = """{
   Storage.prototype.setItem = function (key, text) { setItem.call(this, key.replace(/~\\d+$/, ""), text); };
 }"""
 """A planted bug: each version of a scenario replaces the one that had its name."""
+UNDO_OF_ALL_EDITS = """addEventListener("keydown", ({ key, repeat }) => {
+  for (let i = 0; key === "z" && !repeat && i < 9; i++)
+    dispatchEvent(new KeyboardEvent("keydown", { key, ctrlKey: true, repeat: true }));
+});"""
+"""A planted bug: one Undo takes back every edit."""
 
 PRESS = """(key) => {
   const controls = [...document.querySelectorAll(".bar button, dialog b")];
@@ -62,6 +69,9 @@ class Tab(Mouse):
         text = self.text() + line
         self.page.locator("textarea").fill(text)
         return text
+
+    def undo(self):
+        self.run("() => dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true }))")
 
     def discard(self):
         for key in ("save", "discard", "forget"):
@@ -274,6 +284,17 @@ def test_a_slow_reload_right_after_an_edit_shows_the_edit(new_tab, address):
     assert tab.text() == edited
 
 
+def test_a_reload_keeps_the_text_of_a_slot_that_has_the_focus(new_tab):
+    tab = new_tab("customs-asks")
+    tab.press("All settings")
+    tab.find("Party 1", "body").click()
+    tab.page.keyboard.type("Kestrel")
+    tab.reload()
+
+    assert "Kestrel" in tab.text()
+    assert not tab.read("p.note")
+
+
 def test_a_cut_link_does_not_open_the_story_that_the_tab_showed_before(new_tab, address):
     tab = new_tab("cable-cut")
     tab.append(MINE)
@@ -341,19 +362,32 @@ def test_taking_back_an_edit_leaves_the_later_one_of_another_tab(new_tab, take_b
     assert first.list_versions("cable-cut") == [theirs]
 
 
-@pytest.mark.parametrize("is_discarded", [False, True])
-def test_closing_a_tab_keeps_its_text_if_another_tab_has_overwritten_it(new_tab, is_discarded):
-    first = new_tab("cable-cut")
+@pytest.mark.parametrize(("name", "start"), [("cable-cut", SHIPPED), ("own", SMALL)], ids=["shipped", "own"])
+def test_a_reload_shows_what_another_tab_has_added_and_makes_no_copy(new_tab, name, start):
+    first = new_tab(link(start, name))
     mine = first.append(MINE)
-    second = new_tab("cable-cut")
-    second.text()
-    second.page.locator("textarea").fill(SHIPPED + THEIRS)
-    if is_discarded:
-        second.discard()
+    first.copy_address()
+    second = new_tab(name)
+    newest = second.append(THEIRS)
+    second.page.close()
     first.wait("(text) => !Object.values(localStorage).includes(text)", mine)
-    first.page.goto("about:blank")
+    first.reload()
 
-    assert new_tab().list_versions("cable-cut") == ([SHIPPED] if is_discarded else [mine, SHIPPED + THEIRS])
+    assert first.text() == newest
+    assert first.says("newest-text")
+    assert first.list_versions(name) == [newest]
+
+
+def test_a_reload_shows_the_address_if_its_text_could_not_be_stored(new_tab):
+    tab = new_tab("cable-cut")
+    tab.append(MINE)
+    tab.run(f"() => {{ {FULL_STORAGE} }}")
+    newest = tab.append(THEIRS)
+    tab.copy_address()
+    tab.page.on("dialog", lambda dialog: dialog.accept())
+    tab.reload()
+
+    assert tab.text() == newest
 
 
 def test_a_new_scenario_does_not_take_a_name_that_another_tab_has_used(new_tab):
@@ -382,67 +416,172 @@ def test_without_storage_the_page_warns_and_keeps_the_texts_while_it_is_open(new
     assert tab.text() == shown
 
 
+# ---- Undo ---------------------------------------------------------------------------------------
+
+
+def test_after_a_reload_undo_takes_back_only_new_edits_and_discarding_is_offered(new_tab):
+    tab = new_tab("customs-asks")
+    tab.press("All settings")
+    tab.type("Party 1", "Kestrel Tools")
+    tab.type("Party 2", "Old Mill")
+    renamed = tab.text()
+    tab.reload()
+    assert "Undo" not in tab.read(".what-changed")
+    assert "Discard changes" in tab.read(".what-changed")
+
+    tab.append(MINE)
+    for _ in range(2):
+        tab.undo()
+    tab.reload()
+    assert tab.text() == renamed
+
+
+def test_undo_does_not_take_back_a_link_or_the_edits_of_another_tab(new_tab):
+    first = new_tab(link(SHIPPED + MINE, "cable-cut"))
+    first.undo()
+    assert first.text() == SHIPPED + MINE
+
+    first.append(MINE)
+    newest = new_tab("cable-cut").append(THEIRS)
+    first.wait("(text) => Object.values(localStorage).includes(text)", newest)
+    first.open("cable-cut")
+    first.undo()
+    assert first.text() == newest
+
+
 # ---- random use ---------------------------------------------------------------------------------
 
-ACTIONS = {"edit": 8, "link": 3, "address": 1, "name": 2, "tab": 2, "reload": 2, "back": 1, "undo": 1, "discard": 1}
+ACTIONS = {
+    "edit": 9,
+    "undo": 3,
+    "discard": 1,
+    "link": 2,
+    "address": 1,
+    "name": 1,
+    "scenario_file": 2,
+    "register": 2,
+    "tab": 2,
+    "close": 2,
+    "reload": 3,
+    "back": 1,
+}
 STORED_TEXTS = "() => Object.values(localStorage)"
+REGISTER = "Application number,Mark,Owner\n5001,KESTREL,Kestrel Tools\n"
 
 
-def find_lost_texts(new_tab, seed, steps=30):
-    """Use up to three tabs at random. Return the texts that were neither edited nor discarded, and do not open."""
-    rng = random.Random(seed)
-    name, start = rng.choice([("cable-cut", SHIPPED), ("own", SMALL)])
-    tabs = [new_tab(link(start, name))]
-    typed = set()
-    for step in range(steps):
-        tab = rng.choice(tabs)
-        before = tab.text()
-        (action,) = rng.choices(list(ACTIONS), list(ACTIONS.values()))
-        if action == "edit":
-            typed = typed - {before} | {tab.append(f"# {step}\n")}
-        elif action == "link":
-            text = start + rng.choice(["", THEIRS, f"# link {step}\n"])
-            tab.open(link(text, name))
-            assert tab.text() == text
-        elif action == "address":
-            sender = rng.choice(tabs)
-            text = sender.text()
-            tab.open(sender.copy_address().partition("#")[2])
-            assert tab.text() == text
-        elif action == "name" and name == "cable-cut":
-            tab.open(name)
-        elif action == "tab":
-            tab = new_tab(link(before, name))
-            tabs.append(tab)
-            if len(tabs) > 3:
-                tabs.pop(0).page.close()
-        elif action == "reload":
-            tab.reload()
-        elif action == "back":
-            tab.page.go_back()
-        elif action == "undo":
-            tab.run("() => dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true }))")
-            if (after := tab.text()) != before:
-                typed = typed - {before} | {after}
-        elif action == "discard":
-            tab.discard()
-            typed.discard(before)
-            tab.open(link(start, name))
-        typed.discard(SHIPPED)
+class RandomUser:
+    """Uses up to three tabs. Each of `ACTIONS` is a method, and `expected` has the texts that must still open."""
 
-        # Check at once, because a later step could store a lost text again.
-        stored = sorted(tab.run(STORED_TEXTS))
-        if lost := typed - set(stored):
-            return lost
-        for other in tabs:  # they see a write after a delay
-            other.wait("(texts) => String(Object.values(localStorage).sort()) === String(texts)", stored)
-    return typed - set(new_tab().list_versions(name))
+    def __init__(self, new_tab, seed, folder):
+        self.new_tab = new_tab
+        self.folder = folder
+        self.rng = random.Random(seed)
+        self.story_name, self.start = self.rng.choice([("cable-cut", SHIPPED), ("own", SMALL)])
+        self.tabs = [new_tab(link(self.start, self.story_name))]
+        self.expected = set()
+        self.edits = set()
+        self.step = 0
+
+    def find_lost_texts(self):
+        """Do each action as often as `ACTIONS` says, in random order. Stop at the first loss."""
+        actions = list(Counter(ACTIONS).elements())
+        self.rng.shuffle(actions)
+        for action in actions:
+            self.step += 1
+            tab = self.rng.choice(self.tabs)
+            getattr(self, action)(tab, tab.text())
+            self.expected.discard(SHIPPED)
+
+            # Check at once, because a later step could store a lost text again.
+            stored = sorted((tab if tab in self.tabs else self.tabs[-1]).run(STORED_TEXTS))
+            if lost := self.expected - set(stored):
+                return lost
+            for other in self.tabs:  # they see a write after a delay
+                other.wait("(texts) => String(Object.values(localStorage).sort()) === String(texts)", stored)
+        return self.expected - set(self.new_tab().list_versions(self.story_name))
+
+    def _record_edit(self, before, after):
+        self.edits.add((before, after))
+        self.expected = self.expected - {before} | {after}
+
+    def _expect_shown(self, tab, text):
+        assert tab.text() == text
+        self.expected.add(text)
+
+    def edit(self, tab, before):
+        self._record_edit(before, tab.append(f"# {self.step}\n"))
+
+    def undo(self, tab, before):
+        """Only the text of the one edit that is taken back may go."""
+        tab.undo()
+        after = tab.text()
+        if (after, before) in self.edits:
+            self.expected = self.expected - {before} | {after}
+
+    def discard(self, tab, before):
+        tab.discard()
+        self.expected.discard(before)
+        tab.open(link(self.start, self.story_name))
+
+    def link(self, tab, _before):
+        text = self.start + self.rng.choice(["", THEIRS, f"# link {self.step}\n"])
+        tab.open(link(text, self.story_name))
+        self._expect_shown(tab, text)
+
+    def address(self, tab, _before):
+        sender = self.rng.choice(self.tabs)
+        text = sender.text()
+        tab.open(sender.copy_address().partition("#")[2])
+        self._expect_shown(tab, text)
+
+    def name(self, tab, _before):
+        if self.start == SHIPPED:
+            tab.open(self.story_name)
+
+    def scenario_file(self, tab, _before):
+        text = f"{self.start}# file {self.step}\n"
+        file = self.folder / f"{self.story_name}.ipchain.yaml"
+        file.write_text(text, encoding="utf-8")
+        tab.give("Open a file", file)
+        tab.see(".question.on-story")
+        self._expect_shown(tab, text)
+
+    def register(self, tab, before):
+        file = self.folder / f"register-{self.step}.csv"
+        file.write_text(REGISTER, encoding="utf-8")
+        tab.give("Choose a file", file)
+        # Each register goes to another office, so that none replaces an earlier one.
+        tab.page.locator("dialog .choices button").nth(before.count(".csv")).click()
+        after = tab.text()
+        assert file.name in after
+        assert set(re.findall("(?m)^# .*", before)) <= set(after.splitlines())
+        self._record_edit(before, after)
+
+    def tab(self, _tab, before):
+        self.tabs.append(self.new_tab(link(before, self.story_name)))
+        if len(self.tabs) > 3:
+            self.close(self.tabs[0], "")
+
+    def close(self, tab, _before):
+        tab.page.goto("about:blank")  # Playwright's `close` does not wait for `pagehide`
+        tab.page.close()
+        self.tabs.remove(tab)
+        self.tabs = self.tabs or [self.new_tab(link(self.start, self.story_name))]
+
+    def reload(self, tab, _before):
+        """Undo follows, because it must not take back what the page has only read."""
+        tab.reload()
+        self.undo(tab, tab.text())
+
+    def back(self, tab, _before):
+        tab.page.go_back()
 
 
 @pytest.mark.parametrize("seed", range(2))
-def test_random_edits_reloads_links_and_tabs_lose_no_text(new_tab, seed):
-    assert find_lost_texts(new_tab, seed) == set()
+def test_random_edits_undos_files_links_and_tabs_lose_no_text(new_tab, seed, tmp_path):
+    assert RandomUser(new_tab, seed, tmp_path).find_lost_texts() == set()
 
 
-def test_random_use_finds_the_loss_if_a_name_holds_only_one_text(new_browser):
-    assert find_lost_texts(new_browser(WITHOUT_PYTHON + ONE_TEXT_PER_NAME), seed=0)
+@pytest.mark.parametrize("bug", [ONE_TEXT_PER_NAME, UNDO_OF_ALL_EDITS], ids=["one-text-per-name", "undo-of-all-edits"])
+def test_random_use_finds_the_loss_of_a_planted_bug(new_browser, bug, tmp_path):
+    assert RandomUser(new_browser(WITHOUT_PYTHON + bug), 0, tmp_path).find_lost_texts()
