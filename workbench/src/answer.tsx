@@ -292,7 +292,7 @@ export function StickyAnswer({ story }: { story: Story }) {
       addEventListener(name, updateVisibility, { signal: listening.signal, passive: true });
     return () => listening.abort();
   }, []);
-  const { shownRun: now, before } = story;
+  const { latest: now, shownRun, before } = story;
   if (!isShown || !now) return null;
   const [question] = now.answer.questions;
   return (
@@ -305,9 +305,7 @@ export function StickyAnswer({ story }: { story: Story }) {
           <b>{describeStatus(story)}</b>
         )}
       </small>
-      <div class="now">
-        <Headline story={story} answer={now.answer} isBrief />
-      </div>
+      <div class="now">{shownRun && <Headline story={story} answer={shownRun.answer} isBrief />}</div>
       {!story.isNeeds && <Picture story={story} isBar />}
       <ChangedMeasures story={story} />
     </div>

@@ -50,11 +50,10 @@ export function WhatChanged({ story }: { story: Story }) {
               {say("discard")}
             </button>
           )}
-          {story.undoStack.length > 0 && (
-            <button class="link" onClick={refocusAfter(story.undo)}>
-              {say("undo")}
-            </button>
-          )}
+          {/* It keeps its place, or one click too many would hit "Discard changes". */}
+          <button class="link" aria-disabled={story.undoStack.length === 0} onClick={refocusAfter(story.undo)}>
+            {say("undo")}
+          </button>
         </span>
       </dd>
     </div>

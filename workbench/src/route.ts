@@ -38,7 +38,7 @@ export async function route({ isPageLoad = false } = {}): Promise<void> {
   if (findRequestedPage() !== "front") return show(null);
   const { hash } = location;
   const [encoded = "", version, packed = ""] = hash.slice(1).split("/");
-  if (isPageLoad && version && !packed) restoreHistoryEntry();
+  if (isPageLoad && version) restoreHistoryEntry();
   // Back and Forward lead to a story as it is now. A reload needs the text in the address, which may not be stored.
   const visited = isPageLoad && packed ? undefined : findVisitedStory();
   if (visited) return visited === screen.story ? adoptAddress() : show(visited);
@@ -75,11 +75,11 @@ export function openStory(name: string, text: string): void {
 const showText = (name: string, text: string, { isLink = false } = {}) =>
   show(Story.open(sanitiseName(name), text.replaceAll("\r\n", "\n"), { isLink }));
 
-/** Chromium reloads an incomplete address without its history state, if the old page completes the address meanwhile. */
+/** Chromium reloads an address without its history state, if the old page changes the address meanwhile. */
 function restoreHistoryEntry(): void {
   const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   const id = loadShownId();
-  if (id && navigation?.type === "reload" && history.state === null) history.replaceState({ id }, "");
+  if (id && navigation?.type === "reload" && history.state === null) history.replaceState({ id, isStored: true }, "");
 }
 
 /** The story that this entry of the browser's history showed, unless it was removed. */
@@ -110,7 +110,7 @@ export function updateAddress(): void {
 
   const replaceAddress = (address: string) => {
     history.replaceState({ id, token, isStored, tab: screen.tab }, "", address);
-    storeShownId(id);
+    storeShownId(isStored ? id : "");
     currentHash = location.hash;
   };
   if (addressed?.id !== id || !currentHash.endsWith("/")) replaceAddress(linkPrefixOf(name));

@@ -22,7 +22,7 @@ export function store(key: string, text: string | null, { ofTab = false } = {}):
   return loadStored(key, { ofTab }) === text;
 }
 
-/** The id of the story that this tab showed last. Empty if it has shown another page since. */
+/** The id of the story that this tab showed last. Empty if that is not stored, or it has shown another page since. */
 export const loadShownId = () => loadStored("shown", { ofTab: true });
 export const storeShownId = (id: string) => store("shown", id, { ofTab: true });
 

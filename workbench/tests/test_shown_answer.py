@@ -6,7 +6,7 @@ from ipchain.scenario.files import find_scenario
 from tests.support.paths import ROOT
 from tests.support.workbench.checks import accessibility_findings, rewrite
 from tests.support.workbench.tasks import link
-from tests.support.workbench.users import Mouse
+from tests.support.workbench.users import PHONE, Mouse, resize
 
 RESULTS = ".headline, .because, .also, .measures, .comparison, .expectations, .outcome, iframe, .head .now *"
 
@@ -43,6 +43,17 @@ def test_a_scenario_with_an_error_has_no_answer_until_it_is_mended(user, name):
     user.press("Scenario")
     user.press("Undo")
     assert user.answer() == answer
+
+
+def test_the_top_of_a_phone_says_that_there_is_an_error_instead_of_the_answer(user):
+    resize(user.page, PHONE)
+    user.go("cable-cut")
+    user.type("When: step 4", "5m")
+    user.see(".problem")
+    user.run("() => scrollTo(0, document.body.scrollHeight)")
+
+    assert "Fix the error" in user.see(".head")
+    assert list_results(user) == []
 
 
 def test_after_a_reload_the_page_asks_for_a_dropped_register_and_shows_no_other_answer(user, tmp_path):

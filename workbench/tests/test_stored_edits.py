@@ -292,7 +292,7 @@ def test_a_reload_keeps_the_text_of_a_slot_that_has_the_focus(new_tab):
     tab.reload()
 
     assert "Kestrel" in tab.text()
-    assert not tab.read("p.note")
+    assert len(tab.list_versions("customs-asks")) == 1
 
 
 def test_a_cut_link_does_not_open_the_story_that_the_tab_showed_before(new_tab, address):
@@ -426,7 +426,7 @@ def test_after_a_reload_undo_takes_back_only_new_edits_and_discarding_is_offered
     tab.type("Party 2", "Old Mill")
     renamed = tab.text()
     tab.reload()
-    assert "Undo" not in tab.read(".what-changed")
+    assert tab.read(".what-changed [aria-disabled=true]") == "Undo"
     assert "Discard changes" in tab.read(".what-changed")
 
     tab.append(MINE)
@@ -466,6 +466,8 @@ ACTIONS = {
     "back": 1,
 }
 STORED_TEXTS = "() => Object.values(localStorage)"
+PAUSE = "() => { const now = performance.now.bind(performance); performance.now = () => now() + 60_000; }"
+"""Advances the page's clock, because keystrokes without a pause between them are undone together."""
 REGISTER = "Application number,Mark,Owner\n5001,KESTREL,Kestrel Tools\n"
 
 
@@ -509,7 +511,12 @@ class RandomUser:
         self.expected.add(text)
 
     def edit(self, tab, before):
-        self._record_edit(before, tab.append(f"# {self.step}\n"))
+        """Make two edits, so that an Undo has more than one to take back."""
+        for letter in "ab":
+            after = tab.append(f"# {self.step}{letter}\n")
+            tab.run(PAUSE)
+            self._record_edit(before, after)
+            before = after
 
     def undo(self, tab, before):
         """Only the text of the one edit that is taken back may go."""
