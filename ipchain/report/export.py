@@ -95,8 +95,11 @@ def build_run_export(summary: Summary, run: RunFacts | None, export_format: Expo
         export = Export(export.files, (*export.notes, ASSUMED_LAW_NOTE))
     if not omitted:
         return export
-    note = f"not written: {format_short_list(omitted)}; their entries cannot be judged again as the run judged them"
-    return Export(export.files, (*export.notes, note))
+
+    reason = "their entries cannot be judged again as the run judged them"
+    if any(ledger.history.disputed_owners for ledger in run.ledgers.values() or (run,)):
+        reason = "the ledger forked, so their owners are not known; 'ipchain ask' names those in each copy"
+    return Export(export.files, (*export.notes, f"not written: {format_short_list(omitted)}; {reason}"))
 
 
 def build_table_export(tables: Iterable[Table], table_format: Format) -> Export:

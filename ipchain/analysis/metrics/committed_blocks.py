@@ -1,6 +1,6 @@
 """The blocks that the offices of one ledger committed. Forks, rollbacks and refoundings make them a tree."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from typing import Final
 
 from ipchain.foundation.names import Micros, OfficeId
@@ -37,6 +37,14 @@ class CommittedBlocks:
             head = self.parents[head]
         return chain[::-1]
 
+    def list_final_chains(self, byzantine_offices: Collection[OfficeId]) -> list[list[str]]:
+        """List the honest offices' chains, without those that the last refounding has abandoned."""
+        honest_heads = [head for office, head in self.heads.items() if office not in byzantine_offices]
+        chains = [self.list_chain(head) for head in dict.fromkeys(honest_heads or self.heads.values())]
+        if self.founding_blocks:
+            return [chain for chain in chains if self.founding_blocks[-1] in chain] or chains
+        return chains
+
     def list_leaves(self) -> list[str]:
         """List the last block of each branch, including the branches that were rolled back."""
         inner_blocks = set(self.parents.values())
@@ -48,3 +56,9 @@ class CommittedBlocks:
             self.heads[event.office] = event.head
         elif not event.height:
             self.heads[event.office] = ""
+
+
+def has_fork(chains: Collection[list[str]]) -> bool:
+    """Return whether some chain is no prefix of the longest."""
+    longest_chain = set(max(chains, key=len, default=()))
+    return not all(map(longest_chain.issuperset, chains))

@@ -8,7 +8,7 @@ from datetime import date
 from functools import cached_property
 from typing import Final, cast
 
-from ipchain.analysis.metrics.committed_blocks import CommittedBlocks
+from ipchain.analysis.metrics.committed_blocks import CommittedBlocks, has_fork
 from ipchain.analysis.metrics.flaws import FlawedEntries, collect_flaws
 from ipchain.analysis.metrics.legal_calendar import build_legal_calendar
 from ipchain.analysis.metrics.replayed_registers import RegisterReplay
@@ -63,11 +63,11 @@ class FinalLedger:
                 self.reports.append(cast("EffectShown", record[1]))
         self._blocks = CommittedBlocks(self.select_events(*CommittedBlocks.watches))
 
-        chains = self._list_candidate_chains()
+        chains = self._blocks.list_final_chains(find_byzantine_offices(scenario))
         chain = max(chains, key=len, default=[])
         self._head = chain[-1] if chain else ""
         self._chain = {"", *chain}
-        self.is_forked = not all(map(self._chain.issuperset, chains))
+        self.is_forked = has_fork(chains)
         """Whether honest offices end on different branches. A ledger that a refounding abandoned is no branch."""
         self._has_other_branches = not self._chain.issuperset(self._blocks.parents)
 
@@ -137,16 +137,6 @@ class FinalLedger:
 
     def _select_records_to_replay(self) -> Iterable[tuple[Micros, Event]]:
         return self._iter_records_of_chain() if self._has_other_branches else self._records
-
-    def _list_candidate_chains(self) -> list[list[str]]:
-        """List the honest offices' chains, without those that the last refounding has abandoned."""
-        byzantine_offices = find_byzantine_offices(self.scenario)
-        heads = self._blocks.heads
-        honest_heads = [head for office, head in heads.items() if office not in byzantine_offices]
-        chains = [self._blocks.list_chain(head) for head in dict.fromkeys(honest_heads or heads.values())]
-        if founding_blocks := self._blocks.founding_blocks:
-            return [chain for chain in chains if founding_blocks[-1] in chain] or chains
-        return chains
 
     def _iter_records_of_chain(self) -> Iterator[tuple[Micros, Event]]:
         """Yield the records, without what the offices reported on the blocks of other branches."""

@@ -87,9 +87,9 @@ class QuestionOverlay(Struct, frozen=True, kw_only=True):
     owner_names: Annotated[dict[str, LocalizedText], Meta(description="by office, only after a change of name")] = {}
 
 
-def format_short_day(day: date, first_day: date) -> Sentence:
-    """Format a date. Omit the year if it is that of `first_day`, on which the run began."""
-    if day.year == first_day.year:
+def format_short_day(day: date, first_day: date, last_day: date) -> Sentence:
+    """Format a date. Omit the year if the run, which lasts from `first_day` to `last_day`, lies within it."""
+    if first_day.year == day.year == last_day.year:
         return say("day", day=day.day, month=day.month)
     return say("day-of-year", day=day.day, month=day.month, year=str(day.year))
 
@@ -263,7 +263,7 @@ class SubjectChooser:
     def _format_day(self, day: date | str) -> Sentence:
         if isinstance(day, str):
             day = date.fromisoformat(day)
-        return format_short_day(day, self._tracks.first_day)
+        return format_short_day(day, self._tracks.first_day, self._run.end_date)
 
     def _answer_variant(self, **changed_fields: str) -> dict[str, object]:
         """Answer the question with some of its fields changed. The result is empty if the answer is not known."""
@@ -356,8 +356,8 @@ class SubjectChooser:
         answers = {}
         for effect in self._run_as_of.law.effects.get(step.id, ()):
             verdict = name_headline_verdict(self._run_as_of, effect)
-            if verdict == "in-effect" and effect.since and self._tracks.is_calendar:
-                text = say("since", day=self._format_day(effect.since))
+            if verdict in {"in-effect", "without-recordal"} and effect.since and self._tracks.is_calendar:
+                text = say(f"since-{verdict}", day=self._format_day(effect.since))
             else:
                 text = say(f"binds-{verdict}")
             answers[str(effect.office)] = OfficeAnswer(text.localize(), effect_is_unverified(effect))

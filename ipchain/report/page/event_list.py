@@ -122,6 +122,7 @@ def _list_step_rows(source: NetworkSource, sheet_rows: _SheetRows, say: SectionL
     numbers = {step.id: step.number or position for position, step in enumerate(written_steps, 1)}
     numbers |= {row.id: row.number for row in sheet_rows.values() if row.kind == "step"}
 
+    step_times = source.network.step_times if source.network else {}
     for step in source.story.steps:
         if step.repeats and step.id not in diagram_indexes:
             continue
@@ -129,7 +130,7 @@ def _list_step_rows(source: NetworkSource, sheet_rows: _SheetRows, say: SectionL
         new_date = source.network.jumps.get(step.id) if source.network else None
         detail, tone = _describe_step_result(step, sheet_row, new_date, say)
         yield EventRow(
-            at_us=source.end_us if step.due_us is None else step.due_us,
+            at_us=source.end_us if step.due_us is None else step_times.get(step.id, step.due_us),
             kind="step",
             sign=str(numbers[step.repeats or step.id]),
             text=_drop_full_stop(step.caption, say),

@@ -111,9 +111,14 @@ def _mark_steps(source: NetworkSource, rows: Sequence[EventRow], listed: Collect
     jumps = source.network.jumps if source.network else {}
     for index, row in enumerate(rows):
         if row.kind == "step" and row.subject in steps:
-            decided_us = steps[row.subject].decided_us
+            step = steps[row.subject]
             yield StepMark(
-                int(row.sign), row.at_us, decided_us, row.diagram_index, index in listed, jumps.get(row.subject)
+                int(row.sign),
+                step.due_us or 0,
+                step.decided_us,
+                row.diagram_index,
+                index in listed,
+                jumps.get(row.subject),
             )
 
 

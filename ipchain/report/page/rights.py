@@ -100,8 +100,9 @@ def _list_facts(right: RightHistory, say: SectionLocalizer) -> Iterator[tuple[st
         yield say("fact-classes"), say.join_list(map(str, right.classes))
     for office, number in right.numbers:
         yield say("fact-number", office=say.get_office_name(office)), number
-    if right.owners:
+    if right.owners or right.do_records_differ:
         yield say("fact-owner"), say.format_present_owners(right)
+    if right.owners:
         yield say("fact-licensees"), _format_licensees(right, say) or say("nobody")
 
     for state in dict.fromkeys(register.at_end for register in right.registers):

@@ -134,8 +134,9 @@ class SceneDescriber:
         self._appearance_cache: dict[tuple[object, ...], OfficeAppearance] = {}
 
     def format_day(self, day: date) -> str:
-        """Format a date briefly: without its year, if the run began in that year."""
-        return format_short_day(day, self.first_day).text(self.say.language)
+        """Format a date briefly: without its year, if the whole run lies in that year."""
+        last_day, _ = self.picture.scenes[-1].when
+        return format_short_day(day, self.first_day, last_day).text(self.say.language)
 
     def format_moment(self, when: DatedTime) -> str:
         """Format a moment briefly: as a date if the picture is drawn on the calendar, else as a time of the run."""

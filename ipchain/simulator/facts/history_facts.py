@@ -1,11 +1,18 @@
 """Derives what became of a ledger's blocks: forks, refoundings and rollbacks."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cached_property
 
 from ipchain.analysis.checkers.governance.each_ledger import select_ledger_events
 from ipchain.analysis.checkers.governance.held_blocks import BlockTree
-from ipchain.analysis.metrics.forks import HEAD_EVENTS, LedgerFork, find_branches, find_ledger_fork, find_sides
+from ipchain.analysis.metrics.forks import (
+    HEAD_EVENTS,
+    ForkBranch,
+    LedgerFork,
+    find_branches,
+    find_ledger_fork,
+    find_sides,
+)
 from ipchain.analysis.metrics.replayed_registers import REPLAY_EVENT_TYPES
 from ipchain.analysis.metrics.witness import LedgerHistory
 from ipchain.foundation.names import Height, Micros, OfficeId
@@ -13,10 +20,13 @@ from ipchain.foundation.trace import (
     BlockCommitted,
     EntrySkipped,
     Event,
+    LedgerShown,
     OfficeStarted,
     Refounded,
+    RegisterShown,
 )
 from ipchain.foundation.trace.skips import SkippedPositions
+from ipchain.rights.view import Owners
 from ipchain.scenario.tolerance import ValidatorHistory
 from ipchain.simulator.facts.trusted_events import TrustedEvents
 
@@ -125,8 +135,48 @@ class HistoryFacts:
         if self.fork is None:
             return records
 
-        longest_side = max(self.fork.branches, key=lambda side: len(side.entries))
-        return [record for record in records if getattr(record[1], "office", None) == longest_side.representative]
+        return _select_branch(records, max(self.fork.branches, key=lambda side: len(side.entries)))
+
+    def list_shorter_copies(self) -> list[list[tuple[Micros, Event]]]:
+        """List the events of each branch of a fork that `select_longest_copy` leaves out."""
+        if self.fork is None or self.refounding_history.refoundings:
+            return []
+        records = self._events.list_trusted(*REPLAY_EVENT_TYPES)
+        _, *shorter_branches = sorted(self.fork.branches, key=lambda side: -len(side.entries))
+        return [_select_branch(records, branch) for branch in shorter_branches]
+
+    @cached_property
+    def owners_by_copy(self) -> Mapping[str, Mapping[OfficeId, Owners]]:
+        """For each named right, its final owners on each branch of a fork, keyed by one of the branch's offices.
+
+        A branch that lacks the right has no owners. This is empty unless two branches have shown their registers,
+        which they do only at the end of the run.
+        """
+        if self.fork is None:
+            return {}
+        running_offices = [ledger.office for _, ledger in self._events.select(LedgerShown) if ledger.up]
+        branch_offices = (
+            [office for office in running_offices if office in side.offices] for side in self.fork.branches
+        )
+        offices = [candidates[0] for candidates in branch_offices if candidates]
+        if len(offices) < 2:
+            return {}
+
+        owners: dict[str, dict[OfficeId, Owners]] = {}
+        for _, record in self._events.select(RegisterShown):
+            if record.office in offices:
+                owners.setdefault(record.right, dict.fromkeys(offices, ()))[record.office] = record.owners
+        return owners
+
+    @cached_property
+    def disputed_owners(self) -> Mapping[str, Mapping[OfficeId, Owners]]:
+        """Those of `owners_by_copy` on which the branches differ."""
+        rights = self.owners_by_copy.items()
+        return {right: owners for right, owners in rights if len(set(map(frozenset, owners.values()))) > 1}
+
+
+def _select_branch(records: Iterable[tuple[Micros, Event]], branch: ForkBranch) -> list[tuple[Micros, Event]]:
+    return [record for record in records if getattr(record[1], "office", None) == branch.representative]
 
 
 def _find_fork_after_refounding(

@@ -1,0 +1,268 @@
+"""A report says one thing: its sections agree with each other, with the terminal and with the exported tables."""
+
+import csv
+import re
+from contextlib import contextmanager
+from functools import cache
+from types import SimpleNamespace
+
+import pytest
+
+import ipchain
+from tests.support.cli.commands import ipchain as run_command
+from tests.support.report.page_reader import BROKEN_WORDS, PHONE, Reading, everything_open, opened_browser
+
+pytestmark = pytest.mark.slow
+
+FORK = """\
+ipchain: 1
+title: Byzantine offices attack PBFT
+offices: 4
+consensus: pbft
+duration: 20 s
+load: {{rate: 1/s, until: 8 s}}
+parties: [Ann, Bob, Carl]
+faults: [{{at: {start}, for: 12 s, byzantine: {{offices: 2, behaviour: split-brain}}}}]
+steps:
+  - register: {{right: nova, kind: trade-mark, at_office: {office}, owner: Ann}}
+  - {{id: sale, at: 5 s, {dealing}}}
+{rest}
+"""
+
+
+def write_fork(office, start="0 s", dealing=None, rest="ask: {owner: nova}"):
+    dealing = dealing or f"assign: {{right: nova, at_office: {office}, from: Ann, to: Bob}}"
+    return FORK.format(office=office, start=start, dealing=dealing, rest=rest)
+
+
+SCENARIOS = {
+    "one-copy": write_fork("QO"),
+    "other-copy": write_fork("QP"),
+    "two-buyers": write_fork(
+        "QO", "3 s", rest="  - {at: 5 s, assign: {right: nova, at_office: QP, from: Ann, to: Carl}}"
+    ),
+    "licence": write_fork(
+        "QO",
+        "3 s",
+        dealing="license: {right: nova, at_office: QO, from: Ann, to: Bob}",
+        rest="expect:\n  - {id: licensed, at_end: {right: nova, licensees: [Bob], at_offices: [QO]}}",
+    ),
+    "portfolio": """\
+ipchain: 1
+title: A sale that one office has not recorded
+offices: [EM, GB]
+parties: [Ann, Bob]
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: EM, owner: Ann}
+  - extend: {right: nova, at_office: EM, to: [GB], route: direct}
+  - assign: {right: nova, at_office: EM, from: Ann, to: Bob}
+ask: {portfolio: Bob}
+""",
+    "downtime": """\
+ipchain: 1
+title: One office is cut off
+offices: [EM, GB, JP]
+duration: 20 s
+load: {rate: 1/s}
+faults: [{at: 3 s, for: 8 s, partition: [[EM, GB], [JP]]}]
+compare: {axes: {consensus.protocol: [raft, hub]}, seeds: 1-2, metrics: [downtime.total]}
+""",
+}
+OWNERS_BY_COPY = {
+    "one-copy": ("Bob at Office QO", "no entry at Office QP"),
+    "other-copy": ("Bob at Office QP", "no entry at Office QO"),
+    "two-buyers": ("Bob at Office QO", "Ann at Office QP"),
+}
+
+
+def squeeze(text):
+    return " ".join(text.split())
+
+
+@pytest.fixture(scope="module")
+def run_once(tmp_path_factory):
+    @cache
+    def run(name):
+        folder = tmp_path_factory.mktemp(name)
+        if name in SCENARIOS:
+            (folder / f"{name}.ipchain.yaml").write_text(SCENARIOS[name], encoding="utf-8")
+        output = run_command("run", f"{name}.ipchain.yaml" if name in SCENARIOS else name, "--jobs", "1", cwd=folder)
+        stored = (folder / "runs/latest").resolve()
+        assert (stored / "report.html").exists(), output
+        return SimpleNamespace(terminal=output.out, folder=stored)
+
+    return run
+
+
+@pytest.fixture(scope="module")
+def open_report(run_once):
+    @contextmanager
+    def open_page(name, **options):
+        with Reading(browser, run_once(name).folder / "report.html", **options) as reading:
+            everything_open(reading.page)
+            yield reading.page
+
+    with opened_browser() as browser:
+        yield open_page
+
+
+def read(page, selector):
+    return squeeze(" ".join(page.locator(selector).all_inner_texts()))
+
+
+# ---- forks
+
+
+@pytest.mark.parametrize("name", OWNERS_BY_COPY)
+def test_after_a_fork_every_section_names_the_owner_in_each_copy(open_report, run_once, name):
+    with open_report(name) as page:
+        texts = [read(page, selector) for selector in ("header", "#rights .finding", "#rights .facts")]
+    texts.append((run_once(name).folder / "summary.md").read_text(encoding="utf-8"))
+    for text in texts:
+        assert all(owner in text for owner in OWNERS_BY_COPY[name]), text
+
+
+@pytest.mark.parametrize(
+    "question", [("portfolio", "Ann"), ("portfolio", "Bob"), ("holder_name", "nova")], ids="-".join
+)
+def test_after_a_fork_other_questions_name_the_owner_in_each_copy(run_once, question):
+    folder = run_once("two-buyers").folder
+    answer = squeeze(run_command("ask", str(folder), *question, cwd=folder.parent).out)
+    assert all(owner in answer for owner in OWNERS_BY_COPY["two-buyers"]), answer
+    assert not re.search("owned nova|no live right|recorded as", answer)
+
+
+def test_an_export_leaves_out_a_right_whose_owner_depends_on_the_copy(run_once, tmp_path):
+    output = run_command("export", str(run_once("two-buyers").folder), "--out", "tables", cwd=tmp_path)
+    assert "not written: nova; the ledger forked" in squeeze(output.out + output.err)
+    assert "nova" not in (tmp_path / "tables/rights.csv").read_text(encoding="utf-8")
+
+
+def test_after_a_fork_python_names_the_owner_in_each_copy():
+    result = ipchain.run(ipchain.load(SCENARIOS["two-buyers"]))
+    right = result.right("nova")
+    assert right.owners == "Ann at QP; Bob at QO"
+    assert right.owners_by_office == {"QP": "Ann", "QO": "Bob"}
+    assert result.ask("legal_effect", "sale").value == {"QO": "contested"}
+
+
+@pytest.mark.parametrize(("name", "buyers"), [("lying-office", ("Umbra", "Vesta")), ("two-buyers", ("Bob", "Carl"))])
+def test_the_effect_of_both_sales_on_a_forked_ledger_is_not_known(open_report, name, buyers):
+    with open_report(name) as page:
+        sales = page.locator("#legal details.inner > summary").all_inner_texts()
+        assert len(sales) == len(buyers)
+        assert all(any(buyer in sale for sale in sales) for buyer in buyers)
+        for text in (*sales, read(page, "#legal .finding")):
+            assert "not known" in text.lower()
+            assert "%" not in text
+
+
+def test_a_step_that_the_copies_decided_differently_says_so_in_each_list(open_report):
+    with open_report("lying-office") as page:
+        for selector in (".events li", "#story tr"):
+            assert "accepted at norland" in read(page, f"{selector}:has-text('NOVA to Vesta')").lower()
+
+
+def test_the_headline_rounds_the_time_of_a_fork(open_report):
+    with open_report("one-copy") as page:
+        assert "forked 520 ms into the run" in read(page, ".headline")
+
+
+@pytest.mark.parametrize("start", ["0 s", "3 s"], ids=["filed after the fork", "filed before"])
+@pytest.mark.parametrize(
+    ("dealing", "expectation"),
+    [
+        (
+            "assign: {right: nova, at_office: QO, from: Ann, to: Bob}",
+            "at_end: {right: nova, owner_in_law: Bob, at_offices: [QO]}",
+        ),
+        (
+            "pledge: {right: nova, at_office: QO, from: Ann, to: Bob}",
+            "at_end: {right: nova, pledgees: [Bob], at_offices: [QO]}",
+        ),
+        ("assign: {right: nova, at_office: QO, from: Ann, to: Bob}", "legal_effect: {of: sale, in: [QO]}"),
+    ],
+    ids=["owner in law", "pledgee", "legal effect"],
+)
+def test_no_grant_on_a_forked_ledger_meets_an_expectation(dealing, expectation, start):
+    text = write_fork("QO", start, dealing, f"expect:\n  - {{id: granted, {expectation}}}")
+    (row,) = (row for row in ipchain.run(ipchain.load(text)).expectations if row["id"] == "granted")
+    assert row["verdict"] == "not-tested"
+
+
+def test_a_licence_that_a_fork_contests_meets_no_expectation(open_report):
+    with open_report("licence") as page:
+        row = read(page, "tr:has-text('licensees of')")
+    assert "Not tested" in row
+    assert "fork" in row
+
+
+# ---- days and countries
+
+
+def test_the_question_from_when_is_answered_with_days_and_countries(open_report):
+    days = {
+        "Germany": "6 May 2031",
+        "the United Kingdom": "6 May 2031",
+        "France": "15 July 2031",
+        "Lithuania": "4 November 2031",
+    }
+    with open_report("european-patent-sale") as page:
+        headline = read(page, ".headline")
+    for country, day in days.items():
+        assert f"in {country} from {day}" in headline
+
+
+def test_the_picture_has_the_day_for_germany(open_report):
+    with open_report("european-patent-sale") as page:
+        assert "since 6 May 2031" in read(page, ".bar-row:has-text('DPMA') .says")
+
+
+def test_the_picture_names_lithuania(open_report):
+    with open_report("european-patent-sale") as page:
+        assert "Lithuania" in read(page, ".bar-row:has-text('4 Nov 2031') .who")
+
+
+def test_an_axis_of_several_years_begins_with_its_year(open_report):
+    with open_report("european-patent-sale") as page:
+        assert page.locator(".bars").get_by_text("10 Feb 2026", exact=True).first.is_visible()
+
+
+def test_a_portfolio_says_where_the_owner_was_never_recorded(open_report, run_once):
+    with open_report("portfolio") as page:
+        rows = [squeeze(row) for row in page.locator(".portfolio tr").all_inner_texts()]
+        headline = read(page, ".headline")
+    assert [row.partition(" nova ")[2] for row in rows[1:]] == ["EM Bob", "GB Bob (not recorded there)"]
+    assert "not recorded at UKIPO" in headline
+    assert "owner of record" not in squeeze(f"{rows[0]} {run_once('portfolio').terminal}").lower()
+
+
+# ---- the page and the other outputs
+
+
+@pytest.mark.parametrize("width", [360, PHONE["width"], 430])
+def test_no_word_of_the_question_is_broken_on_a_phone(open_report, width):
+    with open_report("tour", viewport={**PHONE, "width": width}) as page:
+        assert page.evaluate(BROKEN_WORDS.replace("'td, th'", "'header'")) == []
+
+
+@pytest.mark.parametrize("name", ["tour", "lying-office"])
+def test_a_step_has_the_same_time_on_the_page_as_in_the_terminal(open_report, run_once, name):
+    lines = run_once(name).terminal.splitlines()
+    with open_report(name) as page:
+        rows = page.locator(".events li:has(.sign.n)").all()
+        steps = [(read(row, ".time"), read(row, ".event > span")) for row in rows]
+    assert len(steps) > 3
+    for time, caption in steps:
+        first_line = next(line for line in lines if caption[:30] in line)
+        assert first_line.split()[0] == time, caption
+
+
+def test_the_downtime_of_the_worst_office_is_the_mean_of_a_column_of_the_runs(open_report, run_once):
+    with (run_once("downtime").folder / "data/runs.csv").open(encoding="utf-8") as file:
+        runs = [row for row in csv.DictReader(file) if row["cell"].endswith("raft")]
+    mean_s = sum(int(row["worst_office_downtime_us"]) for row in runs) / len(runs) / 1e6
+    with open_report("downtime") as page:
+        cells = page.locator("tr:has-text('Downtime of the worst office') > td").all_inner_texts()
+    assert float(cells[0].split()[0]) == pytest.approx(mean_s, abs=0.5)
+    assert mean_s > 5
