@@ -82,7 +82,8 @@ def _merge_tables(source_tables: list[tables.Table]) -> Table:
     """Concatenate the tables. Common columns and comparison axes come first, then the metrics as they first appear."""
     columns = {column.name: column for table in source_tables for column in table.columns}
     common_names = [name for name in _COMMON_COLUMNS if name in columns]
-    last_names = [column.name for column in (*REQUEST_COLUMNS, LOWER_BOUNDS_COLUMN) if column.name in columns]
+    last_columns = (*REQUEST_COLUMNS, LOWER_BOUNDS_COLUMN, comparison_tables.WORST_OFFICE_COLUMN)
+    last_names = [column.name for column in last_columns if column.name in columns]
     other_names = [name for name in columns if name not in {*_COMMON_COLUMNS, *last_names}]
     axes = [name for name in other_names if columns[name].kind == "text"]
     metrics = [name for name in other_names if columns[name].kind == "number"]

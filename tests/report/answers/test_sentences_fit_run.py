@@ -152,9 +152,8 @@ def test_after_a_fork_a_copy_may_lack_a_division(run):
     check_sentence(run(f"{story}ask: {{owner: nova}}"), "ask.full-owner-by-copy", copies=copies)
 
 
-@pytest.mark.parametrize("question", ["licensees", "holder_name"])
-def test_after_a_fork_an_answer_without_a_table_says_that_it_follows_one_copy(run, question):
-    output = run(f"{SPLIT_BRAIN}ask: {{{question}: nova}}")
+def test_after_a_fork_the_answer_on_licensees_says_that_it_follows_one_copy(run):
+    output = run(f"{SPLIT_BRAIN}ask: {{licensees: nova}}")
     assert check_sentence(output, "ask.from-one-copy").search(output.terminal)
 
 

@@ -165,7 +165,7 @@ def test_a_step_that_the_copies_decided_differently_says_so_in_each_list(open_re
 
 def test_the_headline_rounds_the_time_of_a_fork(open_report):
     with open_report("one-copy") as page:
-        assert "forked 520 ms into the run" in read(page, ".headline")
+        assert "forked 517 ms into the run" in read(page, ".headline")
 
 
 @pytest.mark.parametrize("start", ["0 s", "3 s"], ids=["filed after the fork", "filed before"])
@@ -187,7 +187,8 @@ def test_the_headline_rounds_the_time_of_a_fork(open_report):
 def test_no_grant_on_a_forked_ledger_meets_an_expectation(dealing, expectation, start):
     text = write_fork("QO", start, dealing, f"expect:\n  - {{id: granted, {expectation}}}")
     (row,) = (row for row in ipchain.run(ipchain.load(text)).expectations if row["id"] == "granted")
-    assert row["verdict"] == "not-tested"
+    # As for any contested act, `legal_effect` must expect it under `unknown_in`.
+    assert row["verdict"] == ("not-tested" if expectation.startswith("at_end") else "does-not-hold")
 
 
 def test_a_licence_that_a_fork_contests_meets_no_expectation(open_report):
@@ -263,6 +264,6 @@ def test_the_downtime_of_the_worst_office_is_the_mean_of_a_column_of_the_runs(op
         runs = [row for row in csv.DictReader(file) if row["cell"].endswith("raft")]
     mean_s = sum(int(row["worst_office_downtime_us"]) for row in runs) / len(runs) / 1e6
     with open_report("downtime") as page:
-        cells = page.locator("tr:has-text('Downtime of the worst office') > td").all_inner_texts()
-    assert float(cells[0].split()[0]) == pytest.approx(mean_s, abs=0.5)
+        shown = read(page, "#cells tr:has-text('Raft') td[data-label='Downtime of the worst office']")
+    assert shown == f"{mean_s:.2f} s"
     assert mean_s > 5

@@ -333,7 +333,8 @@ class Readings:
             self.cells["existence", *at].reasons.add("copies-differ")
             right = self.result.right(name)
             self.note("existence", at, "report", UNKNOWN if right._life.do_records_differ else "no")
-            if right.owners or set(right.statuses.values()) - {UNKNOWN}:
+            is_in_every_copy = right.owners and all(right.owners_by_office.values())
+            if is_in_every_copy or set(right.statuses.values()) - {UNKNOWN}:
                 self.note("existence", at, "right()", "yes")
 
     # ---- dealings ----------------------------------------------------------------------------------
