@@ -55,3 +55,8 @@ def test_a_section_without_facts_is_a_mapping():
     assert REGISTER_REASONS["too-late"] != VOTE_REASONS["too-late"]
     assert REGISTER_REASONS.get("no-vote") is None
     assert "no-vote" in VOTE_REASONS
+
+
+@pytest.mark.parametrize(("name", "sentence"), [("Kestrel, Inc.", "Kestrel, Inc."), ("Kestrel AG", "Kestrel AG.")])
+def test_the_full_stop_of_an_abbreviation_ends_the_sentence(name, sentence):
+    assert answer("sentence", clause=name) == answer("sentence", clause=name).html("en") == sentence

@@ -85,7 +85,15 @@ function Headline({ story, answer, isBrief }: { story: Story; answer: Answer; is
       {question && (
         <p class={chooseHeadlineClass(short)}>
           {!opening && outdated}
-          <b>{places.length > 0 && !question.reason ? <Places parts={places} /> : short + say("full-stop")}</b>{" "}
+          <b>
+            {places.length > 0 && !question.reason ? (
+              <Places parts={places} />
+            ) : short.endsWith(say("full-stop")) ? (
+              short
+            ) : (
+              short + say("full-stop")
+            )}
+          </b>{" "}
           {question.unmarkedShort && <span class="assumed">{say("under-assumed-law")}</span>}{" "}
           <span>
             {question.reason && (places.length > 0 ? <Places parts={places} /> : localise(question.reason))}{" "}
