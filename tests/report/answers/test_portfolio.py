@@ -2,6 +2,7 @@
 
 import csv
 import json
+import re
 import sys
 from collections import defaultdict
 from functools import partial
@@ -66,7 +67,9 @@ def ask(path):
 def test_three_spellings_on_the_terminal_the_page_and_in_a_stored_run(write, capsys):
     path = write(THREE_SPELLINGS)
     assert main(["run", str(path)]) == 0
-    rows = [line.split()[:2] for line in capsys.readouterr().out.splitlines() if "KELVA" in line]
+    output = capsys.readouterr().out
+    rows = [line.split()[:2] for line in output.splitlines() if re.match(r" *(owned|doubtful|matched)  .*KELVA", line)]
+    assert "MT-101 KELVA" in " ".join(output.split())
     assert rows == [
         ["owned", "MT-101"], ["owned", "MT-102"], ["doubtful", "LT-302"], ["matched", "EE-201"], ["matched", "LT-301"],
     ]  # fmt: skip
