@@ -1,8 +1,10 @@
 // The story's first question as a sentence with editable slots. A kind without a template shows the run's wording.
-import { replaceOffice, withOffice, withProseUpdated } from "./changes";
+import { replaceOffice, withOffice, withProseUpdated, withReferences } from "./changes";
 import { OfficeSlot } from "./country";
 import { ChoiceButton } from "./dialog";
+import { withRightNamed } from "./holdings";
 import { findRow } from "./lines";
+import { fitPreposition } from "./offices";
 import { chooseInitialValue, replaceIdsByNames, needsMember, officeName, listOptions, findVerb } from "./options";
 import { parseQuantity, formatQuantity } from "./quantities";
 import { MoreButton } from "./rows";
@@ -23,7 +25,7 @@ interface EditableQuestion {
 const VERBS_WITH_LEGAL_EFFECT = ["assign", "license", "pledge", "extend"];
 
 export function QuestionHeading({ story }: { story: Story }) {
-  const answered = story.latest?.answer.questions[0];
+  const answered = findAnswered(story);
   const question = story.isNeeds ? undefined : findQuestion(story);
   if (!question)
     return (
@@ -71,16 +73,17 @@ const listSlots = ({ shape }: Key) =>
 
 const getQuestionPath = ({ data }: Story): Path => (Array.isArray(data?.ask) ? ["ask", 0] : ["ask"]);
 
+/** The first question of the latest run, unless the text now asks another. */
+const findAnswered = ({ data, latest }: Story) =>
+  isSame(data?.ask, latest?.data?.ask) ? latest?.answer.questions[0] : undefined;
+
 /** The question that the latest run answered (the text may ask none); until there is such a run, the text's own. */
 function findQuestion(story: Story): EditableQuestion | undefined {
-  const answered = story.latest?.answer.questions[0];
+  const answered = findAnswered(story);
   const question = asMapping(get(story.data, getQuestionPath(story)));
-  const isRunCurrent = answered && isSame(story.data?.ask, story.latest?.data?.ask);
-  const kind = listQuestionKinds().find(({ key }) =>
-    isRunCurrent ? key === answered.kind : Object.hasOwn(question, key),
-  );
+  const kind = listQuestionKinds().find(({ key }) => (answered ? key === answered.kind : Object.hasOwn(question, key)));
   if (!kind || !story.data) return undefined;
-  if (isRunCurrent) return { kind, slots: answered.slots };
+  if (answered) return { kind, slots: answered.slots };
   const value = question[kind.key];
   const slots = isMapping(value) ? value : { [listSlots(kind)[0]?.key ?? ""]: value };
   return { kind, slots: Object.fromEntries(Object.entries(slots).map(([key, slot]) => [key, asText(slot)])) };
@@ -90,7 +93,13 @@ function findQuestion(story: Story): EditableQuestion | undefined {
 function findTemplate(story: Story, { kind, slots }: EditableQuestion): string | undefined {
   const step = entries(story.data, "steps").find((candidate, i) => getEntryId("steps", candidate, i) === slots.of);
   const verb = step && findVerb("steps", step)?.key;
-  return lookUp("sentences", `ask.${kind.key}.${verb}`) ?? lookUp("sentences", `ask.${kind.key}`);
+  const template = lookUp("sentences", `ask.${kind.key}.${verb}`) ?? lookUp("sentences", `ask.${kind.key}`);
+  return template && fitPreposition(template, slots.at_office);
+}
+
+/** Take a text with a changed question, and add what its `subject` needs. */
+function editQuestion(story: Story, text: string, subject: string): void {
+  story.edit(withRightNamed(withReferences(withProseUpdated(text, story), story, subject), story, subject));
 }
 
 function QuestionSlot({
@@ -118,7 +127,7 @@ function QuestionSlot({
     const edited = isWritten
       ? put(text, [...getQuestionPath(story), kind.key], newSlots)
       : put(text, getQuestionPath(story), { [kind.key]: newSlots });
-    story.edit(withProseUpdated(edited, story));
+    editQuestion(story, edited, picked);
   };
   const right = story.latest?.answer.rights.find(({ id }) => id === slots.right);
   const origin = kind.key === "priority_date" && name === "at_office" && right && officeName(story.data, right.office);
@@ -183,7 +192,7 @@ function QuestionKindMenu({ story }: { story: Story }) {
         const [key] = listSlots(kind);
         const subject = key && subjectOf(kind, key);
         const pick = () =>
-          story.edit(withProseUpdated(put(story.text, getQuestionPath(story), { [kind.key]: subject }), story));
+          editQuestion(story, put(story.text, getQuestionPath(story), { [kind.key]: subject }), subject ?? "");
         return (
           subject && (
             <ChoiceButton key={kind.key} name={kind.meaning[screen.language] ?? kind.meaning.en} onPick={pick} />

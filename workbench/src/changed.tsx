@@ -8,14 +8,13 @@ import { type EventLine, listEventLines, withoutId, findRow } from "./lines";
 import { replaceIdsByNames, findVerb } from "./options";
 import { asNoResult, NoResult } from "./python";
 import { focus } from "./screen";
-import { formatPathLabel } from "./settings";
 import type { Answer, Differences } from "./site";
 import { fillTemplate } from "./slots";
 import type { Run, Story } from "./story";
 import { Numeral } from "./switch";
 import { switchedOff } from "./text";
 import { entries, get, isSame } from "./values";
-import { withSeparators, localise, lookUp, getVerbName, say, explainNoResult } from "./words";
+import { formatPathLabel, withSeparators, localise, lookUp, getVerbName, say, explainNoResult } from "./words";
 
 /** Further edits of one kind are only counted. */
 const MAX_NAMED_EDITS = 3;

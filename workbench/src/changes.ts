@@ -22,6 +22,7 @@ import {
   entries,
   get,
   getEntryId,
+  getOwn,
   isMapping,
   isSame,
   listScalars,
@@ -34,6 +35,7 @@ import { say } from "./words";
 /** The filings that a new member of a needs file starts with. */
 export const DEFAULT_FILINGS = "10000";
 const INITIAL_RECORDAL_TIME = "14 days";
+const MAX_ID_LENGTH = 50;
 /** The keys whose value decides which other keys their group may have. */
 const MODEL_KEYS = ["protocol", "model", "decision"];
 /** In place of a group, these stand for its quota, not for its model. */
@@ -53,9 +55,10 @@ export function writeSlot(story: Story, path: Path, value: Value | undefined, ba
       if (key.key !== writtenKey) text = drop(text, [...parentPath, key.key]);
     }
   }
-  const isName = writtenKey === "words" || (path[0] === "parties" && writtenKey === "name");
-  const oldName = isName ? asText(get(story.data, path)) : "";
+  const isPartyName = path[0] === "parties" && writtenKey === "name";
+  const oldName = isPartyName || writtenKey === "words" ? asText(get(story.data, path)) : "";
   text = withRightsRenamed(withProseUpdated(text, story, oldName, asText(value)), oldName, asText(value));
+  if (isPartyName && value) text = withPartyRenamed(text, story, String(path[1]), asText(value));
   text = withReferences(text, story, value);
 
   const isLongPeriod = PERIOD_KEYS.includes(writtenKey) && isCalendarLength(asText(value));
@@ -90,14 +93,34 @@ export function switchToDates(story: Story, datedText: string): void {
 
 export const fitsModel = (key: Key, model: string) => key.models.length === 0 || key.models.includes(model);
 
-/** Add to the text what `value` refers to: the ids of steps, and the parties that `findNewPartyId` has named. */
-function withReferences(text: string, story: Story, value: Value | undefined): string {
-  const newParties = listScalars(value).filter((id) => /^party-\d+$/.test(id) && !story.text.includes(id));
-  return newParties.reduce(withParty, withNamedIds(text, story, value));
+/** Add to the text what `value` refers to: the ids of steps, imported owners, and parties from `findNewPartyId`. */
+export function withReferences(text: string, story: Story, value: Value | undefined): string {
+  let edited = withNamedIds(text, story, value);
+  for (const id of listScalars(value)) {
+    const owner = getOwn(story.latest?.answer.owners ?? {}, id);
+    if (owner && !get(story.data, ["parties", id])) edited = put(edited, ["parties", id], { name: owner });
+    else if (/^party-\d+$/.test(id) && !story.text.includes(id)) edited = withParty(edited, id);
+  }
+  return edited;
 }
 
 const withParty = (text: string, id: string) =>
   put(text, ["parties", id], { name: say("party-number", { number: id.replace("party-", "") }) });
+
+/** Give a party the id that is closest to its name: the ledger, and so a certificate, has only the id. */
+function withPartyRenamed(text: string, story: Story, oldId: string, name: string): string {
+  const listIds = (data: Mapping | null) => Object.keys(asMapping(data?.parties));
+  // The party may already have got the new id of a right.
+  const id = listIds(parseValues(text))[listIds(story.data).indexOf(oldId)] ?? oldId;
+  const unaccented = withoutInvented(name).normalize("NFKD").replace(/\p{M}/gu, "");
+  const stem =
+    unaccented
+      .slice(0, MAX_ID_LENGTH)
+      .match(/[A-Za-z0-9]+/g)
+      ?.join("-") ?? "";
+  const isFree = stem && !listIds(parseValues(text)).includes(stem);
+  return stem === id ? text : withIdReplaced(text, id, isFree ? stem : freshName(text, stem || "party"));
+}
 
 /** Write out the implicit id of each step that `value` refers to, so that the reference survives reordering. */
 function withNamedIds(text: string, story: Story, value: Value | undefined): string {
@@ -112,9 +135,28 @@ function withNamedIds(text: string, story: Story, value: Value | undefined): str
 
 /** The shape of the value at this path, in the form that it is written in. */
 function shapeAt(data: Mapping, path: Path): Shape | undefined {
-  if (path.length === 0) return { is: "group", keys: site.scenario, exclusive: [] };
-  const key = keyAt(data, path);
+  const key = path.length === 0 ? describeWholeScenario() : keyAt(data, path);
   return key && findWrittenForm(key.shape, get(data, path));
+}
+
+const makeKey = (shape: Shape): Key => ({
+  key: "",
+  meaning: { en: "" },
+  required: true,
+  default: "",
+  models: [],
+  verbs: [],
+  shape,
+});
+
+/** A key whose value has the top-level keys, as a variant may. */
+const describeWholeScenario = () => makeKey({ is: "group", keys: site.scenario, exclusive: [] });
+
+/** A key whose value lists what is tried at this path. */
+function describeSweep(path: string[]): Key {
+  const longForm = path.reduceRight<Mapping>((inner, key) => ({ [key]: inner }), {});
+  const shape = keyAt(longForm, path)?.shape ?? { is: "scalar", kind: "text", example: "" };
+  return makeKey({ is: "list", of: shape, least: 1 });
 }
 
 export const isOfficeSetting = (path: Path) => path[0] === "offices" && path.length === 3;
@@ -124,6 +166,8 @@ export function keyAt(data: Mapping | null, path: Path): Key | undefined {
   const name = path.at(-1);
   if (path.length <= 1) return site.scenario.find(({ key }) => key === name);
   if (isOfficeSetting(path)) return site.officeKeys.find(({ key }) => key === name);
+  if (path[0] === "variants" && path.length === 3) return keyAt(data, path.slice(1, 2)) ?? describeWholeScenario();
+  if (["sweep", "compare.axes"].includes(path.slice(0, -1).join("."))) return describeSweep(String(name).split("."));
   const outer = keyAt(data, path.slice(0, -1));
   const shape = outer && findWrittenForm(outer.shape, get(data, path.slice(0, -1)));
   if (!outer || !shape) return undefined;

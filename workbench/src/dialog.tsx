@@ -2,6 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
+import type { Option } from "./options";
 import { type Dialog, update } from "./screen";
 import { say } from "./words";
 
@@ -35,6 +36,24 @@ export function ChoiceButton({ name, about, onPick }: { name: string; about?: Co
       {about && <small>{about}</small>}
     </button>
   );
+}
+
+/** Ask the user to pick one of the options. Undefined if the dialog is closed instead. */
+export function askForChoice(title: string, options: Option[]): Promise<string | undefined> {
+  return new Promise((resolve) => {
+    let choice: string | undefined;
+    openDialog(title, () => {
+      // The next dialog must not open before this one has gone.
+      useLayoutEffect(() => () => resolve(choice), []);
+      return (
+        <div class="choices">
+          {options.map(({ value, label }) => (
+            <ChoiceButton key={value} name={label} onPick={() => (choice = value)} />
+          ))}
+        </div>
+      );
+    });
+  });
 }
 
 /** A search field, its query, and a test of whether any of some texts contains the query. */

@@ -1,6 +1,7 @@
 // The story editor beside the answer: description, settings, steps and faults in time order, and expectations.
 import { useLayoutEffect, useState } from "preact/hooks";
 
+import { ComparedOptions } from "./compared";
 import { openDialog } from "./dialog";
 import { FileButton } from "./files";
 import { AddAssumptionButton, Law } from "./law";
@@ -53,6 +54,7 @@ export function Editor({ story }: { story: Story }) {
       </ul>
       {(areSettingsOpen || hasNewParty || hasProblem(story, ["parties"])) && <Parties story={story} />}
       <Holdings story={story} />
+      <ComparedOptions story={story} areAllShown={areSettingsOpen} />
       {areSettingsOpen && (
         <>
           <p class="dropzone">

@@ -1,23 +1,18 @@
 // Opening and saving files. A dropped file is read only here and in the worker, and is never uploaded.
-import { withOfficeFile } from "./assumptions";
-import { openDialog, ChoiceButton } from "./dialog";
+import { attachNamedFile, attachOfficeFile, attachRegister, isNamedFile, MAPPING } from "./attaching";
 import { MAX_FILE_BYTES, MAX_TEXT_BYTES, formatSize } from "./limits";
-import { officeName, listOffices } from "./options";
+import { listOffices } from "./options";
 import { openStory, sanitiseName } from "./route";
 import { screen, update } from "./screen";
 import { site } from "./site";
-import type { Story } from "./story";
-import { put } from "./text";
-import { asMapping, get, listScalars } from "./values";
 import { provideFile, type Role } from "./verification";
 import { say } from "./words";
 
 const SCENARIO = /(\.ipchain|\.needs)?\.ya?ml$/i;
-const MAPPING = /\.mapping\.ya?ml$/i;
 const OFFICE_FILE = /^([A-Z]{2})\.ya?ml$/;
 const isScenario = (name: string) => SCENARIO.test(name) && !MAPPING.test(name);
-const YAML_WORD = /[^\s"',[\]{}]+/g;
-const CERTIFICATE = /\.certificate\.txt$/i;
+/** Python reads no larger certificate or keys file. */
+const MAX_CERTIFICATE_BYTES = 1024 * 1024;
 
 /** The file cannot be used; the message says why. */
 class Refused extends Error {}
@@ -36,84 +31,56 @@ export function FileButton({ label, role }: { label: string; role?: Role }) {
   );
 }
 
-/** Scenarios and certificates come first, because the other files may belong to them. */
-export async function openFiles(files: File[], role?: Role): Promise<void> {
-  const rank = ({ name }: File) => {
-    if (CERTIFICATE.test(name)) return 0;
+/** Open the files one by one. Certificates and scenarios come first, because the other files may belong to them. */
+export async function openFiles(files: File[], givenRole?: Role): Promise<void> {
+  const dropped = await Promise.all(files.map(async (file) => ({ file, role: givenRole ?? (await detectRole(file)) })));
+  const rank = ({ file: { name }, role }: (typeof dropped)[number]) => {
+    if (role) return 0;
     return isScenario(name) && !OFFICE_FILE.test(name) ? 1 : 2;
   };
-  for (const file of files.sort((first, second) => rank(first) - rank(second))) {
+  const filledRoles = new Set<Role>();
+  const refusals = [];
+  for (const { file, role: detected } of dropped.sort((first, second) => rank(first) - rank(second))) {
+    // A consortium file can serve as the keys.
+    const role = detected ?? (screen.page === "certificate" ? "keys" : undefined);
     try {
-      await openFile(file, role);
+      if (role && filledRoles.has(role)) throw new Refused(say("one-at-a-time", { file: file.name }));
+      if (role) {
+        filledRoles.add(role);
+        void provideFile(role, file.name, await readBytes(file, MAX_FILE_BYTES));
+      } else await openFile(file);
     } catch (error) {
-      update({ note: error instanceof Refused ? error.message : say("unreadable-file", { file: file.name }) });
+      refusals.push(error instanceof Refused ? error.message : say("unreadable-file", { file: file.name }));
     }
   }
+  // Opening a file clears the note.
+  if (refusals.length > 0) update({ note: refusals.join(" ") });
 }
 
+/** The content counts too: a browser renames a second download, and a certificate may stand anywhere in a mail. */
 async function detectRole(file: File): Promise<Role | undefined> {
-  const start = await file.slice(0, 200).text();
-  if (CERTIFICATE.test(file.name) || start.includes("BEGIN IPCHAIN CERTIFICATE")) return "certificate";
-  return screen.page === "certificate" || file.name.endsWith(".keys.json") ? "keys" : undefined;
+  const start = await file
+    .slice(0, MAX_CERTIFICATE_BYTES)
+    .text()
+    .catch(() => "");
+  if (/\.certificate\.txt$/i.test(file.name) || start.includes("BEGIN IPCHAIN CERTIFICATE")) return "certificate";
+  return file.name.endsWith(".keys.json") || start.includes('"ipchain-keys"') ? "keys" : undefined;
 }
 
-async function openFile(file: File, role?: Role): Promise<void> {
-  role ??= await detectRole(file);
-  if (role) return void provideFile(role, file.name, await readBytes(file, MAX_FILE_BYTES));
+async function openFile(file: File): Promise<void> {
   const { story } = screen;
   const name = sanitiseName(file.name);
-  if (story && [name, nameOwnFile(story, name)].some((known) => listScalars(story.data).includes(known))) {
-    return attachNamedFile(story, name, await readBytes(file, MAX_FILE_BYTES));
-  }
+  if (story && isNamedFile(story, name)) return attachNamedFile(story, name, await readBytes(file, MAX_FILE_BYTES));
   const office = OFFICE_FILE.exec(name)?.[1];
   if (story && office && listOffices(story.data).includes(office)) {
-    story.attach(name, await readBytes(file, MAX_TEXT_BYTES));
-    return story.edit(withOfficeFile(story.text, office, name));
+    return attachOfficeFile(story, office, name, await readBytes(file, MAX_TEXT_BYTES));
   }
   if (isScenario(name)) return openStory(name.replace(SCENARIO, ""), await readText(file));
   if (!MAPPING.test(name) && !site.registerSuffixes.some((suffix) => name.toLowerCase().endsWith(suffix))) {
     throw new Refused(say("unknown-file", { file: file.name }));
   }
   if (!story?.data || story.isNeeds) throw new Refused(say("open-first", { file: file.name }));
-  askForHolder(story, nameOwnFile(story, name), await readBytes(file, MAX_FILE_BYTES));
-}
-
-/** A user's file never takes a shipped file's name: a link or a reload would silently bring back the shipped one. */
-const nameOwnFile = (story: Story, name: string) => (story.original?.files.has(name) ? `own-${name}` : name);
-
-/** Attach a file that the text names. If it replaces a shipped file, the text gets its new name. */
-function attachNamedFile(story: Story, name: string, bytes: Uint8Array): void {
-  const ownName = nameOwnFile(story, name);
-  const shipped = story.original?.files.get(name);
-  const isShipped = shipped?.length === bytes.length && shipped.every((byte, i) => byte === bytes[i]);
-  if (isShipped && !story.text.includes(ownName)) return;
-  story.attach(ownName, bytes);
-  story.edit(story.text.replace(YAML_WORD, (word) => (word === name ? ownName : word)));
-}
-
-/** An office's holdings as a mapping, also if the text names only their files. */
-export function getHoldingKeys(story: Story, code: string) {
-  const holding = get(story.data, ["holdings", code]);
-  return typeof holding === "string" || Array.isArray(holding) ? { files: holding } : asMapping(holding);
-}
-
-function askForHolder(story: Story, name: string, bytes: Uint8Array): void {
-  const enter = (code: string) => {
-    story.attach(name, bytes);
-    const keys = getHoldingKeys(story, code);
-    // A mapping may come before its register; the keys of an earlier register do not stay.
-    const entered = MAPPING.test(name)
-      ? { ...keys, mapping: name }
-      : { ...(keys.files ? {} : keys), files: name, unreadable: "skip" };
-    story.edit(put(story.text, ["holdings", code], entered));
-  };
-  openDialog(say("pick-holder", { file: name }), () => (
-    <div class="choices">
-      {listOffices(story.data).map((code) => (
-        <ChoiceButton key={code} name={officeName(story.data, code)} onPick={() => enter(code)} />
-      ))}
-    </div>
-  ));
+  await attachRegister(story, name, await readBytes(file, MAX_FILE_BYTES));
 }
 
 async function readBytes(file: File, maxBytes: number): Promise<Uint8Array> {
@@ -134,10 +101,10 @@ async function readText(file: File): Promise<string> {
   throw new Refused(say("not-text", { file: file.name }));
 }
 
-/** Offer a text as a download. */
-export function save(name: string, text: string): void {
+/** Offer a file as a download. */
+export function save(name: string, content: string | Uint8Array): void {
   const link = document.createElement("a");
   link.download = name;
-  link.href = URL.createObjectURL(new Blob([text], { type: "application/octet-stream" }));
+  link.href = URL.createObjectURL(new Blob([content.slice()], { type: "application/octet-stream" }));
   link.click();
 }

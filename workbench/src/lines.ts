@@ -120,10 +120,20 @@ export function hasSlots(data: Mapping | null, path: Path): boolean {
   return !isModelPath(data, path) && (path.length <= 2 || isOfficeSetting(path)) && keyAt(data, path) !== undefined;
 }
 
+/** The options of a comparison: each named variant, and each list of values that is tried. */
+export function listOptionPaths(data: Mapping | null): Path[] {
+  const listChildren = (path: Path) => Object.keys(asMapping(get(data, path))).map((key) => [...path, key]);
+  const isNamed = (path: Path) => get(data, ["variants", ...path.slice(-1)]) !== undefined;
+  const axes = listChildren(["compare", "axes"]).filter((path) => !isNamed(path));
+  const lists = [...listChildren(["sweep"]), ...axes].filter((path) => Array.isArray(get(data, path)));
+  return [...lists, ...listChildren(["variants"]).flatMap(listChildren)];
+}
+
 export function pathsWithRows(story: Story): Path[] {
   return [
     ...[["offices"], ["parties"], ...(story.data?.ledgers ? [] : MODEL_KEYS.map((key) => modelPath(story.data, key)))],
     ...Object.keys(asMapping(get(story.data, ["holdings"]))).map((code) => ["holdings", code]),
+    ...listOptionPaths(story.data),
     ...(story.latest?.answer.law.rows ?? []).map(({ offices, path }) => ["assume", offices, path]),
     ...[
       ...listSettingLines(story).filter(({ path }) => hasSlots(story.data, path)),

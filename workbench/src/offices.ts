@@ -25,6 +25,12 @@ export function getShortCountryName(code: string): string {
     : (office.hasLaw && regions.get(screen.language)?.of(code)) || localise(office.name);
 }
 
+/** An office that has only its country's name takes "in": "at JPO", but "in Kenya". */
+export function fitPreposition(template: string, code = ""): string {
+  const isCountry = getOwn(site.offices, code)?.isNamedAfterCountry;
+  return isCountry ? template.replace(/\bat (?=\[office]|\{at_office})/, "in ") : template;
+}
+
 const namesCache = new Map<string, string[]>();
 
 /** All names of an office, normalised for search. */

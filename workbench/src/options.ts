@@ -131,11 +131,14 @@ export function listOptions(story: Story, shape: Shape, verbs: string[] = []): O
       return offices([...listOffices(data), ...Object.keys(site.offices)]);
     case "yes-no":
       return ["yes", "no"].map((value) => ({ value, label: say(value) }));
-    case "party":
-      return Object.entries(asMapping(get(data, ["parties"]))).map(([value, party]) => ({
+    case "party": {
+      const parties = Object.entries(asMapping(get(data, ["parties"]))).map(([value, party]) => ({
         value,
         label: withoutInvented(asText(get(party, ["name"]))) || value,
       }));
+      const owners = Object.entries(story.latest?.answer.owners ?? {}).map(([value, label]) => ({ value, label }));
+      return [...parties, ...owners.filter((owner) => parties.every(({ value }) => value !== owner.value))];
+    }
     case "step":
       return entries(data, "steps").flatMap((step, i) => {
         const verb = findVerb("steps", step)?.key ?? "";

@@ -1,12 +1,13 @@
-// Shows an error under the sentence that it is about, with buttons for the edits that may fix it.
+// Shows an error under the sentence that it is about, with buttons for the edits that may fix it; and the warnings.
 import type { AddableKey } from "./changes";
-import { getHoldingKeys } from "./files";
-import { pathsWithRows } from "./lines";
+import { getHoldingKeys } from "./holdings";
+import { listEventLines, pathsWithRows } from "./lines";
 import { replaceIdsByNames } from "./options";
 import { screen, showTab } from "./screen";
 import { type Localized, site } from "./site";
 import type { Problem, Story } from "./story";
-import { put, toOffset } from "./text";
+import { formatRowName } from "./switch";
+import { put, toOffset, withoutValues } from "./text";
 import { get, type Path, isPathWithin } from "./values";
 import { keyLabel, langOf, localise, say } from "./words";
 
@@ -32,6 +33,7 @@ export function RowProblems(props: {
         <p key={i} class="problem" id={`problem-${i}`}>
           <ProblemText story={story} problem={problem} />
           <EncodingChoices story={story} problem={problem} />
+          <RemoveButton story={story} problem={problem} />
           {details
             .filter(({ key }) => problem.keys.includes(key.key))
             .map(({ key, add }) => (
@@ -44,8 +46,9 @@ export function RowProblems(props: {
   );
 }
 
-/** The errors that have no row in the form, because only the YAML shows what they are about. */
+/** The warnings, and the errors that have no row in the form, because only the YAML shows what they are about. */
 export function OtherProblems({ story }: { story: Story }) {
+  if (story.isAnswered) return <Warnings story={story} />;
   return story.problems.map((problem, i) => {
     return (
       !hasRow(story, problem) && (
@@ -56,6 +59,7 @@ export function OtherProblems({ story }: { story: Story }) {
             <ProblemText story={story} problem={problem} />
           )}
           <EncodingChoices story={story} problem={problem} />
+          <RemoveButton story={story} problem={problem} />
           {problem.line > 0 && (
             <button class="quiet" onClick={() => showInText(story, problem)}>
               {screen.tab === "yaml" ? say("at-line", { line: problem.line }) : say("in-yaml")}
@@ -65,6 +69,28 @@ export function OtherProblems({ story }: { story: Story }) {
       )
     );
   });
+}
+
+function Warnings({ story }: { story: Story }) {
+  const events = listEventLines(story, story.latest);
+  return story.latest?.answer.warnings.map(({ text, path }, i) => {
+    const line = events.find((event) => isPathWithin(event.path, path));
+    return (
+      <p key={i} class="warning">
+        <b>{line ? say("inside", { label: say("warning"), name: formatRowName(line) }) : say("warning")}</b>{" "}
+        <span lang={langOf(text)}>{replaceIdsByNames(story, localise(text))}</span>
+      </p>
+    );
+  });
+}
+
+function RemoveButton({ story, problem: { isUnused, path } }: { story: Story; problem: Problem }) {
+  if (!isUnused || path.length === 0) return null;
+  return (
+    <button class="quiet" onClick={() => story.edit(withoutValues(story.text, [path]))}>
+      {say("remove")}
+    </button>
+  );
 }
 
 function ProblemText({ story, problem: { message, suggestion, path } }: { story: Story; problem: Problem }) {

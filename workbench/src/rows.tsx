@@ -23,6 +23,7 @@ import { countFaultDays, countsElapsedTime, isCalendarLength, withDates, withDat
 import { listStepDays, isHiddenJump, addTerm, withDay, withoutStep } from "./days";
 import { openDialog, closeDialogThen, ChoiceButton, useSearch } from "./dialog";
 import { type EventLine, isOff, findRow } from "./lines";
+import { fitPreposition } from "./offices";
 import { getEntryShape, findWrittenForm, replaceIdsByNames, findVerb } from "./options";
 import { playhead } from "./picture";
 import { RowProblems } from "./problems";
@@ -383,7 +384,7 @@ function Sentence({ story, word, path }: { story: Story; word: Key; path: Path }
   const meaning = word.meaning[screen.language] ?? getVerbName(word.key);
   const template = templates.find(fits) ?? `${meaning.replace(/[{}]/g, "")}:${shape.is === "group" ? "" : " {}"}`;
   const keysInSentence: string[] = [];
-  const parts = fillTemplate(template, (part) => {
+  const parts = fillTemplate(fitPreposition(template, asText(writtenKeys.at_office)), (part) => {
     if (!part) return <Slot story={story} path={path} of={word} label={getVerbName(word.key)} />;
     const names = part.split("|");
     const name = names.find((alternative) => Object.hasOwn(writtenKeys, alternative)) ?? names.at(-1);

@@ -1,6 +1,7 @@
 // Sharing and saving: a link, the scenario, its report, and its certificates.
 import { useEffect, useState } from "preact/hooks";
 
+import { namesFile } from "./attaching";
 import { openDialog, ChoiceButton } from "./dialog";
 import { save } from "./files";
 import { buildLink } from "./link";
@@ -8,7 +9,8 @@ import { asNoResult, NoResult } from "./python";
 import { saveReport } from "./report";
 import type { Certificates } from "./site";
 import type { Run, Story } from "./story";
-import { entries } from "./values";
+import { drop } from "./text";
+import { entries, isSame } from "./values";
 import { localise, say, explainNoResult } from "./words";
 
 export async function share(story: Story): Promise<void> {
@@ -46,8 +48,8 @@ export function SaveMenu({ story }: { story: Story }) {
     <div class="choices">
       <ChoiceButton
         name={say(`save-${kind}`)}
-        about={say("about-text")}
-        onPick={() => save(`${story.name}.${story.isNeeds ? "needs" : "ipchain"}.yaml`, story.own.text)}
+        about={`${say("about-text")} ${listSkippedPaths(story).length > 0 ? say("about-skipped") : ""}`}
+        onPick={() => saveScenario(story)}
       />
       {run && (
         <ChoiceButton name={say("save-page")} about={say("about-page")} onPick={() => void saveReport(story, run)} />
@@ -70,7 +72,34 @@ export function SaveMenu({ story }: { story: Story }) {
   );
 }
 
+/** What the run has skipped, and the command line would refuse. The entries of a list are in their order. */
+function listSkippedPaths({ isAnswered, latest }: Story) {
+  const warnings = isAnswered && latest ? latest.answer.warnings : [];
+  const paths = warnings.filter(({ isSkipped }) => isSkipped).map(({ path }) => path);
+  return paths
+    .filter((path, i) => paths.findIndex((other) => isSame(other, path)) === i)
+    .sort((first, second) => first.join(" ").localeCompare(second.join(" "), "en", { numeric: true }));
+}
+
+/** Save the scenario as it ran, and offer the files that it needs. */
+function saveScenario(story: Story): void {
+  const text = listSkippedPaths(story).reduceRight(drop, story.own.text);
+  save(`${story.name}.${story.isNeeds ? "needs" : "ipchain"}.yaml`, text);
+  const files = [...story.files].filter(([name]) => namesFile(story, name));
+  if (files.length > 0) openDialog(say("files-needed"), () => <FileButtons files={files} />);
+}
+
 /** One button for each file, because a browser may refuse a second download of one click. */
+const FileButtons = ({ files }: { files: [name: string, content: string | Uint8Array][] }) => (
+  <p class="tools files">
+    {files.map(([name, content]) => (
+      <button key={name} onClick={() => save(name, content)}>
+        {name}
+      </button>
+    ))}
+  </p>
+);
+
 function CertificateFiles({ story, run, right }: { story: Story; run: Run; right: string }) {
   const [certificates, setCertificates] = useState<Certificates | NoResult | null>(null);
   useEffect(() => void story.certificates(run, right).catch(asNoResult).then(setCertificates), []);
@@ -79,13 +108,7 @@ function CertificateFiles({ story, run, right }: { story: Story; run: Run; right
   return (
     <>
       <p role="status">{certificates.problem ? localise(certificates.problem) : say("about-run-keys")}</p>
-      <p class="tools files">
-        {Object.entries(certificates.files).map(([name, text]) => (
-          <button key={name} onClick={() => save(name, text)}>
-            {name}
-          </button>
-        ))}
-      </p>
+      <FileButtons files={Object.entries(certificates.files)} />
     </>
   );
 }

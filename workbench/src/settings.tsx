@@ -26,9 +26,9 @@ import { Details, fillTemplate, Slot, TypedSlot } from "./slots";
 import { listComparedPaths } from "./spelling";
 import type { Story } from "./story";
 import { WithHint, offClass, Switch } from "./switch";
-import { drop, parseValues, switchedOff, withSwitchToggled } from "./text";
+import { parseValues, switchedOff, withoutValues } from "./text";
 import { asList, asMapping, asText, get, isSame, getOwn, type Path } from "./values";
-import { keyLabel, langOf, formatList, localise, lookUp, optionLabel, say } from "./words";
+import { keyLabel, langOf, formatList, formatPathLabel, localise, lookUp, optionLabel, say } from "./words";
 
 /** More offices are only counted. */
 const MAX_NAMED_OFFICES = 3;
@@ -135,10 +135,7 @@ export function SettingRow({ story, line }: { story: Story; line: Line }) {
       />
     );
   };
-  const remove = closeDialogThen(() => {
-    const text = switchedOff(story.data).includes(line.id) ? withSwitchToggled(story.text, line.id) : story.text;
-    story.edit(drop(text, path));
-  });
+  const remove = closeDialogThen(() => story.edit(withoutValues(story.text, [path])));
   const isRemovable = key && value !== undefined && !key.required;
   const Tools = () => (
     <>
@@ -169,14 +166,6 @@ export function SettingRow({ story, line }: { story: Story; line: Line }) {
 function findDefaultInGroup({ data }: Story, path: Path): string {
   const groupDefault = keyAt(data, path.slice(0, -1))?.default ?? "";
   return asText(get(parseValues(groupDefault), path.slice(-1)));
-}
-
-/** Such as "Consensus: initial leader" or "Link 2". */
-export function formatPathLabel(path: Path): string {
-  const [first = "", ...inner] = path.map((name, depth) =>
-    typeof name === "number" ? String(name + 1) : keyLabel(name, depth === 0 ? "scenario" : String(path[0])),
-  );
-  return inner.reduce((label, name) => say(/^\d+$/.test(name) ? "numbered" : "inside", { label, name }), first);
 }
 
 /** Such as "Processing time: JPO". */
@@ -295,7 +284,7 @@ export function Parties({ story }: { story: Story }) {
       <p class="sentence parties">
         {Object.keys(asMapping(get(story.data, ["parties"]))).map((id, i) => (
           <TypedSlot
-            key={id}
+            key={i}
             story={story}
             path={["parties", id, "name"]}
             label={say("party-number", { number: i + 1 })}

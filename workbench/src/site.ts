@@ -223,6 +223,8 @@ export interface Answer {
   basis: Localized | null;
   hasMoreSeeds: boolean;
   remarks: Localized[];
+  /** The command line would refuse what `isSkipped`. */
+  warnings: { text: Localized; path: (string | number)[]; isSkipped: boolean }[];
   minorNotes: Localized[];
   steps: StepLine[];
   rows: Row[];
@@ -237,7 +239,9 @@ export interface Answer {
     lines: { said: Localized; observed: Localized | null; verdict: "holds" | "fails" | "open" | "set-aside" }[];
   };
   picture: Localized | null;
-  rights: { id: string; words: string; owner: string; office: string }[];
+  rights: { id: string; words: string; owner: string; office: string; isImported: boolean }[];
+  /** The names of the imported owners that are no parties, by the ids that they get once a slot names them. */
+  owners: Record<string, string>;
   registers: { office: string; taken: number; refused: number; remarks: Localized[] }[];
   durationS: number;
   traceHash: string;
@@ -255,6 +259,8 @@ export interface SlotError {
   inText: Localized;
   keys: string[];
   encodings: [encoding: string, names: string][];
+  /** The value has no effect. */
+  isUnused: boolean;
 }
 
 /** An answer, or problems, or neither if the time was up. */
@@ -389,7 +395,10 @@ interface Site {
   syntax: { scenario: Syntax; needs: Syntax };
   /** The keys of an office that have a slot. */
   officeKeys: Key[];
-  offices: Record<string, { name: Localized; fullName: Localized; knownAs: string[]; hasLaw: boolean }>;
+  offices: Record<
+    string,
+    { name: Localized; fullName: Localized; knownAs: string[]; hasLaw: boolean; isNamedAfterCountry: boolean }
+  >;
   lawPoints: LawPoint[];
   inventedCodes: string[];
   /** The metrics that a story with dates cannot ask for. */

@@ -85,6 +85,8 @@ export function Slot(given: SlotProps) {
     );
   }
   if (shape.is === "group") return <Details story={story} path={path} keys={shape.keys} owner={of.key} />;
+  if (shape.is === "choice")
+    return <Details story={story} path={path} keys={[...shape.words, ...shape.keys]} shown={["id"]} />;
   if (shape.is === "keyed") return <Pairs {...props} name={shape.key} item={shape.of} />;
   if (shape.is === "scalar") return <TypedSlot {...props} example={shape.example} kind={shape.kind} />;
   if (shape.is !== "list") return <TypedSlot {...props} />;

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 
 import { officeOption, OfficeSlot } from "./country";
 import { CERTIFICATE_FRAGMENT, fragmentOf, START_FRAGMENT } from "./link";
-import { getCountryName } from "./offices";
+import { fitPreposition, getCountryName } from "./offices";
 import { openStory, sanitiseName } from "./route";
 import { focus, screen } from "./screen";
 import { site } from "./site";
@@ -74,7 +74,8 @@ function Form({ question, starter }: { question: string; starter: string }) {
   const begin = (code: string) => {
     const words = name.trim() || DEFAULT_NAME;
     const fillBlank = (blank: string) => (blank === "office" ? officeOption(code).label : words);
-    const titlePieces = lookUp("page", `started-${question}`)?.split(BLANK) ?? pieces;
+    const template = lookUp("page", `started-${question}`) ?? say(`start-${question}`);
+    const titlePieces = fitPreposition(template, code).split(BLANK);
     const title = titlePieces.map((piece, i) => (i % 2 === 0 ? piece : fillBlank(piece)));
     openStory(findFreeName(`${hasName ? words : question} ${code}`), fillStarter(starter, title.join(""), words, code));
   };

@@ -20,9 +20,9 @@ import {
   type SlotError,
 } from "./site";
 import { store, loadStored, listStoredKeys } from "./storage";
-import { isNeedsFile, toOffset, pathsAt, parseValues, switchedOff, withSwitchToggled } from "./text";
-import { asText, isSame, type Mapping, getOwn, type Path } from "./values";
-import { say } from "./words";
+import { isNeedsFile, toOffset, pathsAt, parseValues, switchedOff, withoutValues, withSwitchToggled } from "./text";
+import { asText, get, isSame, type Mapping, getOwn, type Path } from "./values";
+import { formatList, formatPathLabel, say } from "./words";
 
 declare module "./screen" {
   interface Screen {
@@ -336,11 +336,24 @@ export class Story {
     else if (reply.answer) {
       this.latest = this.cacheRun({ text, data, files, seeds, answer: reply.answer, hints: new Map() });
       if (isAllSeeds) this.keepReports(this.latest);
-    } else if (reply.problems.length > 0) this.problems = addPaths(reply.problems, data ? text : "");
+    } else if (reply.problems.length > 0) this.setProblems(addPaths(reply.problems, data ? text : ""));
     else if (!isCheck) this.failure = new NoResult("too-long");
     this.pinned ??= this.latest;
     update();
     this.scheduleHints();
+  }
+
+  /** Show the errors. Values that an edit in the form has left without effect go instead, as part of that edit. */
+  private setProblems(problems: Problem[]): void {
+    const isFormEdit = this.typedAt === -Infinity && this.undoStack.at(-1) === this.latest?.text;
+    const wasUsed = ({ path }: Problem) => isSame(get(this.data, path), get(this.latest?.data, path));
+    this.problems = problems;
+    if (!isFormEdit || !problems.every((problem) => problem.isUnused && wasUsed(problem))) return;
+    const paths = problems.map(({ path }) => path);
+    const text = withoutValues(this.text, paths);
+    if (text === this.text) return;
+    this.setText(text, 0);
+    update({ note: say("unused-removed", { what: formatList(paths.map(formatPathLabel)) }) });
   }
 
   /** All seeds take minutes, so they give way to an edit, and to the work for another page. */

@@ -242,6 +242,12 @@ export function withSwitchToggled(text: string, name: string): string {
   return nowOff.length > 0 ? put(text, ["switched_off"], nowOff) : drop(text, ["switched_off"]);
 }
 
+/** Drop these values, each with its switch. */
+export function withoutValues(text: string, paths: Path[]): string {
+  const switches = paths.map((path) => path.join(".")).filter((name) => switchedOff(parseValues(text)).includes(name));
+  return switches.reduce(withSwitchToggled, paths.reduceRight(drop, text));
+}
+
 /** Write out the implicit ids, which depend on position. Call this before entries are reordered. */
 export function withIds(text: string, list: string): string {
   return entries(parseValues(text), list).reduce(
@@ -276,18 +282,26 @@ export function swap(text: string, list: string, i: number, j: number): string {
   return splice(splice(text, ...second, text.slice(...first)), ...first, text.slice(...second));
 }
 
-/** Replace an id as a key, as a value, in a change (`central=DE`) or in a part (`mark/a`); but not in free text. */
+/** Replace an id as a key, as a value, in a change (`central=DE`) or in a part (`mark/a`); not in prose or keywords. */
 export function withIdReplaced(text: string, from: string, to: string): string {
   const offsets: number[] = [];
+  const areKeys: boolean[] = [];
   visit(parse(text), {
-    Scalar(_, node) {
-      if (String(node.value).split("=").at(-1)?.split("/")[0] === from)
-        offsets.push(text.lastIndexOf(from, findEnd(text, node) - from.length));
+    Scalar(role, node) {
+      if (String(node.value).split("=").at(-1)?.split("/")[0] !== from) return;
+      offsets.push(text.lastIndexOf(from, findEnd(text, node) - from.length));
+      areKeys.push(role === "key");
     },
   });
   const paths = pathsAt(text, offsets);
+  const isId = (path: Path, isKey?: boolean) => {
+    if (path.some((key) => FREE_TEXT_KEYS.includes(String(key)))) return false;
+    const syntax = locate(text, isKey ? path.slice(0, -1) : path)?.syntax;
+    if (isKey) return !Object.hasOwn(syntax?.fields ?? {}, path.at(-1) ?? "");
+    return !syntax?.scalar?.terms?.some((term) => term.includes(from));
+  };
   return offsets
-    .filter((_, i) => !paths[i]?.some((key) => FREE_TEXT_KEYS.includes(String(key))))
+    .filter((_, i) => isId(paths[i] ?? [], areKeys[i]))
     .reduceRight((edited, offset) => splice(edited, offset, offset + from.length, to), text);
 }
 

@@ -4,7 +4,7 @@ import type { NoResult } from "./python";
 import type { Notation } from "./quantities";
 import { screen } from "./screen";
 import { type Localized, site, type Table } from "./site";
-import { getOwn } from "./values";
+import { getOwn, type Path } from "./values";
 
 export function lookUp(table: Table, key: string, language = screen.language): string | undefined {
   return getOwn(site.words[language]?.[table] ?? {}, key) ?? (language === "en" ? undefined : lookUp(table, key, "en"));
@@ -47,3 +47,11 @@ export function withSeparators<Item>(items: Item[]) {
 }
 
 export const formatList = (names: string[]) => withSeparators(names).join("");
+
+/** Such as "Consensus: initial leader" or "Link 2". */
+export function formatPathLabel(path: Path): string {
+  const [first = "", ...inner] = path.map((name, depth) =>
+    typeof name === "number" ? String(name + 1) : keyLabel(name, depth === 0 ? "scenario" : String(path[0])),
+  );
+  return inner.reduce((label, name) => say(/^\d+$/.test(name) ? "numbered" : "inside", { label, name }), first);
+}

@@ -1,8 +1,9 @@
 """Builds the data that the workbench's page shows for a run, a comparison or advice."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import pairwise
+from itertools import chain, count, pairwise
 from typing import Final
+from unicodedata import normalize
 
 from msgspec import Struct, structs
 
@@ -25,6 +26,7 @@ from ipchain.scenario.completing.questions import has_written_question, list_que
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.holdings import Holdings
 from ipchain.scenario.sections.questions import Question
+from ipchain.scenario.yaml.values import hyphenate
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.clauses import as_clause, as_sentence
 from ipchain.sentences.localized import LocalizedText, with_translations
@@ -44,22 +46,24 @@ from ipchain.tools.workbench.hints import (
     shorten_without_mark,
 )
 from ipchain.tools.workbench.law import LawView, build_law_view
-from ipchain.tools.workbench.loading import LoadedText
+from ipchain.tools.workbench.loading import LoadedText, WarningView
 from ipchain.tools.workbench.slot_errors import translate_or_keep_english
 
 _MAX_RIGHTS: Final = 200
 """How many rights of each register file a drop-down offers."""
+_MAX_ID_LENGTH: Final = 50
 
 say: Final = Section("workbench")
 
 
-class RightOption(Struct, frozen=True):
+class RightOption(Struct, frozen=True, rename="camel"):
     """A right for the drop-downs. A new dealing starts from its `owner`, at its `office`; both may be empty."""
 
     id: str
     words: str
     owner: str
     office: str
+    is_imported: bool
 
 
 class ImportSummary(Struct, frozen=True):
@@ -129,6 +133,7 @@ class AnswerView(Struct, frozen=True, kw_only=True, rename="camel"):
     has_more_seeds: bool = False
     """Whether a comparison was run with only some of its seeds."""
     remarks: tuple[LocalizedText, ...] = ()
+    warnings: tuple[WarningView, ...] = ()
     minor_notes: Texts = ()
     """Those of the `remarks`, and of what a question leaves `unknown`, that are collapsed."""
     steps: tuple[StepLine, ...] = ()
@@ -141,6 +146,8 @@ class AnswerView(Struct, frozen=True, kw_only=True, rename="camel"):
     expectations: Expectations = Expectations()
     picture: Mapping[Language, str] | None = None
     rights: tuple[RightOption, ...] = ()
+    owners: Mapping[str, str] = {}
+    """The names of the imported owners that are no parties, by the ids that they get once a slot names them."""
     registers: tuple[ImportSummary, ...] = ()
     duration_s: int = 0
     trace_hash: str = ""
@@ -163,6 +170,7 @@ def build_run_view(result: Result, story: Scenario, loaded: LoadedText) -> Answe
     views[-1] = structs.replace(views[-1], answer=(*views[-1].answer, *caveat))
     first, *others = views
     unknown = (*caveat, *answer.left_out)
+    owner_ids = _choose_owner_ids(run.scenario)
     return AnswerView(
         title=_get_title(story),
         description=with_translations(story.description),
@@ -171,7 +179,8 @@ def build_run_view(result: Result, story: Scenario, loaded: LoadedText) -> Answe
         questions=(structs.replace(first, unknown=unknown), *others),
         is_question_guessed=not has_written_question(story),
         statements=tuple(_list_statements(answer.statements, answer.questions[0])),
-        remarks=(*loaded.remarks, *layout.remarks),
+        remarks=layout.remarks,
+        warnings=loaded.warnings,
         minor_notes=answer.minor_notes,
         steps=tuple(_expand_reasons(line, run) for line in answer.steps),
         rows=rows,
@@ -180,7 +189,8 @@ def build_run_view(result: Result, story: Scenario, loaded: LoadedText) -> Answe
         law=build_law_view(run, story, reply_to(run, list_questions(run.scenario)[0])),
         expectations=expectations.summarise_run(run, loaded.ignored_expectations),
         picture=render_standalone_picture(summary, run),
-        rights=_list_right_options(run),
+        rights=_list_right_options(run, owner_ids),
+        owners={party_id: name for name, party_id in owner_ids.items()},
         registers=tuple(map(_summarise_import, story.holdings)),
         duration_s=story.duration_us // 1_000_000,
         trace_hash=result.trace_hash,
@@ -286,7 +296,8 @@ def build_comparison_view(
         table_notes=answer.list_table_notes(),
         basis=say("seeds-played", count=seeds[0], total=seeds[1]).localize(),
         has_more_seeds=seeds[0] < seeds[1],
-        remarks=(*loaded.remarks, *answer.list_further_caveats()),
+        remarks=tuple(answer.list_further_caveats()),
+        warnings=loaded.warnings,
         rows=rows,
         switches=order_switches(rows, story),
         expectations=expectations.summarise_comparison(story, summary, loaded.ignored_expectations),
@@ -322,7 +333,21 @@ def _summarise_import(holdings: Holdings) -> ImportSummary:
     return ImportSummary(holdings.office, len(holdings.rights), len(holdings.refused), remarks)
 
 
-def _list_right_options(run: RunFacts) -> tuple[RightOption, ...]:
+def _choose_owner_ids(scenario: Scenario) -> dict[str, str]:
+    """Choose a free party id for each owner of an offered right that is no party, by its name."""
+    parties = {party.id for party in scenario.parties}
+    rights = (right for holdings in scenario.holdings for right in holdings.rights[:_MAX_RIGHTS])
+    names = dict.fromkeys(owner for right in rights for owner in right.owners if owner not in parties)
+    ids: dict[str, str] = {}
+    for name in names:
+        stem = hyphenate(normalize("NFKD", name).encode("ascii", "ignore").decode())[:_MAX_ID_LENGTH]
+        numbered_ids = (f"{stem or 'owner'}-{number}" for number in count(1))
+        candidates = chain([stem] if stem else [], numbered_ids)
+        ids[name] = next(free for free in candidates if free not in parties and free not in ids.values())
+    return ids
+
+
+def _list_right_options(run: RunFacts, owner_ids: Mapping[str, str]) -> tuple[RightOption, ...]:
     scenario = run.scenario
     parties = {party.id for party in scenario.parties}
     final_owners = {event.right: event.owners[0][0] for _, event in run.events.select(RegisterShown) if event.owners}
@@ -332,7 +357,8 @@ def _list_right_options(run: RunFacts) -> tuple[RightOption, ...]:
         if family := run.law.list_with_divisions(right):
             own_part, *_ = list_owned_parts(family, OfficeId(office), run.end_date)
             owner, _, _ = own_part.owners[0]
-        return RightOption(right, words, owner if owner in parties else "", office)
+        party = owner if owner in parties else owner_ids.get(owner, "")
+        return RightOption(right, words, party, office, is_imported=right not in run.names.filings)
 
     options = [build_option(right, act.words, act.owner, act.at_office) for right, act in run.names.filings.items()]
     for holdings in scenario.holdings:

@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from ipchain.report.measures import Topic, get_topic_label
 from ipchain.rights.register_files.records import DATA_SUFFIXES
 from ipchain.scenario.checking.references import VERBS_OF_NAMED_STEP
+from ipchain.scenario.completing.country_names import find_country_name
 from ipchain.scenario.data.offices import (
     INVENTED_CODES,
     index_office_names,
@@ -100,11 +101,13 @@ def describe_format() -> Json:
 
 def _describe_office(code: str) -> Json:
     profile = load_profile(code)
+    country = find_country_name(code)
     return {
         "name": {**profile.names, ENGLISH: profile.name},
         "fullName": dict(profile.names),
         "knownAs": [name for name, named_code in index_office_names().items() if named_code == code],
         "hasLaw": code in list_offices_with_file(),
+        "isNamedAfterCountry": country is not None and country.removeprefix("the ") == profile.name,
     }
 
 

@@ -1,21 +1,25 @@
 """Loads a scenario text while it is being edited in the workbench.
 
-An edit often removes something that an expectation, a question or a switch refers to. On the command line that is an
-error. Here such an item is ignored with a remark, so that the rest of the story still gets its answer.
+An edit often removes something that an expectation, a further question or a switch refers to. On the command line that
+is an error. Here such an item is skipped with a warning, so that the first question still gets its answer.
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Final, NamedTuple
 
-from ipchain.api.scenario import Scenario, load_text
-from ipchain.problems import IGNORED_OPTION_CODE, OVERRIDE_SOURCE, Position, Problem, ScenarioError
+from msgspec import Struct
+
+from ipchain.api.scenario import Scenario
+from ipchain.problems import OVERRIDE_SOURCE, Position, Problem, ScenarioError, has_errors
 from ipchain.scenario import model
 from ipchain.scenario.files import SUFFIX, ScenarioSource, is_needs_file, make_source_in_memory
-from ipchain.scenario.loader import load_dropping_unfit_questions
+from ipchain.scenario.loader import load, load_dropping_unfit_questions, parse_written_tree
 from ipchain.scenario.reading.abbreviations import expand_abbreviations
+from ipchain.scenario.reading.merging import list_entries
 from ipchain.scenario.reading.repair import parse_with_repairs
 from ipchain.scenario.reading.translation import translate_keys
+from ipchain.scenario.sections.cells import build_cell_tree
 from ipchain.scenario.sections.questions import encode_question
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node
@@ -24,23 +28,34 @@ from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.sentence import Section
 from ipchain.tools.advice.needs.model import Needs
 from ipchain.tools.advice.needs.reading import load_needs
-from ipchain.tools.workbench.slot_errors import build_slot_error
+from ipchain.tools.workbench.slot_errors import build_slot_error, translate_or_keep_english
 
 Files = Mapping[str, bytes]
+TreePath = tuple[str | int, ...]
 
 _say: Final = Section("workbench")
 _EXPECT: Final = "expect"
 _SWITCHES: Final = "switched_off"
+_MODEL_KEYS: Final = {"consensus": "protocol", "governance": "model"}
+"""By section, the key that the form shows as compared, whatever its value."""
+
+
+class WarningView(Struct, frozen=True, rename="camel"):
+    """A warning on what stands at `path`. If that `is_skipped`, the command line would refuse it."""
+
+    text: LocalizedText
+    path: TreePath
+    is_skipped: bool = False
 
 
 class LoadedText(NamedTuple):
-    """A loaded text: the scenario or needs file (`document`), and remarks on what had to be ignored.
+    """A loaded text: the scenario or needs file (`document`), and the warnings on it.
 
     `ignored_expectations` maps the index of each ignored expectation under `expect` to the reason.
     """
 
     document: Scenario | Needs
-    remarks: tuple[LocalizedText, ...] = ()
+    warnings: tuple[WarningView, ...] = ()
     ignored_expectations: Mapping[int, LocalizedText] = {}
 
 
@@ -54,23 +69,68 @@ def load_edited(
         return LoadedText(load_needs(source))
 
     source = make_source_in_memory(source.path, raw, files)
-    lists = _OptionalLists(source, switches, override)
-    story, question_problems = _load_valid_part(source, lists)
+    tree = parse_with_repairs(source.raw, source.path, allow_large=False).tree
+    tree = tree and translate_keys(expand_abbreviations(tree))
+    lists = _OptionalLists(tree, source.path, switches, override)
+    question_problems: list[Problem] = []
+    try:
+        story = load(source, overrides=lists.build_overrides())
+    except ScenarioError:
+        story, question_problems = _load_valid_part(source, lists)
+    _refuse_replaced_settings(story)
 
-    remarks = [_build_remark("not-switched", problem, source) for problem in lists.ignored[_SWITCHES].values()]
-    not_asked = [
-        problem for problem in question_problems if problem.severity == "error" or problem.code == IGNORED_OPTION_CODE
-    ]
-    remarks += [_build_remark("not-asked", problem, source) for problem in not_asked]
-    set_aside = {
-        index: _build_remark("set-aside", problem, source) for index, problem in lists.ignored[_EXPECT].items()
-    }
-    if all(problem.code == IGNORED_OPTION_CODE for problem in question_problems):
-        return LoadedText(Scenario(story), tuple(remarks), set_aside)
+    # The overrides are ours, so what is said of them is not for the user.
+    warnings = [_build_warning(problem, tree) for problem in story.warnings if problem.file != OVERRIDE_SOURCE]
+    warnings += _skip_unfit_questions(question_problems, tree, source.path)
+    set_aside = {}
+    for key, remark in ((_SWITCHES, "not-switched"), (_EXPECT, "set-aside")):
+        for index, problem in lists.ignored[key].items():
+            reason = _build_remark(remark, problem, source.path)
+            warnings.append(WarningView(reason, (key, index), is_skipped=True))
+            if key == _EXPECT:
+                set_aside[index] = reason
 
-    valid_questions: list[YamlData] = [encode_question(question) for question in story.ask]
-    overrides = (*story.overrides, f"ask={format_inline_yaml(valid_questions)}")
-    return LoadedText(load_text(text, source.path, files, overrides=overrides), tuple(remarks), set_aside)
+    if has_errors(question_problems):
+        valid_questions: list[YamlData] = [encode_question(question) for question in story.ask]
+        overrides = (*story.overrides, f"ask={format_inline_yaml(valid_questions)}")
+        story = load(source, overrides=overrides)
+    return LoadedText(Scenario(story), tuple(warnings), set_aside)
+
+
+def _skip_unfit_questions(problems: Iterable[Problem], tree: Node | None, file: str) -> Iterator[WarningView]:
+    """Warn of each further question and each change under `but_for` that does not fit.
+
+    Raises ScenarioError for the first question: no other may be answered in its place.
+    """
+    for problem in problems:
+        path = _find_path(tree, problem.spot)
+        if problem.severity != "error":
+            yield _build_warning(problem, tree)
+        elif "but_for" in path:
+            yield WarningView(_build_remark("not-asked", problem, file), path, is_skipped=True)
+        elif path[1:] and isinstance(path[1], int) and path[1] > 0:
+            yield WarningView(_build_remark("not-asked", problem, file), path[:2], is_skipped=True)
+        else:
+            raise ScenarioError([problem])
+
+
+def _refuse_replaced_settings(story: model.Scenario) -> None:
+    """Raise ScenarioError for each setting that every compared option replaces: the form would show it as in force."""
+    if story.compare is None:
+        return
+    tree = parse_written_tree(story)
+    cells = [build_cell_tree(tree, cell.choice) for cell in story.compare.cells]
+    errors = []
+    for section, model_key in _MODEL_KEYS.items():
+        values = (cell.get(section) for cell in cells)
+        used_positions = {position for value in values if value for position in _walk_positions(value)}
+        for entry in list_entries(tree.get(section)):
+            is_own = entry.key.spot.source.name == story.path
+            if is_own and entry.key.text != model_key and used_positions.isdisjoint(_walk_positions(entry.value)):
+                message = f"'{entry.key.text}' has no effect: every compared option replaces it"
+                errors.append(Problem("E209", entry.key.spot, message, "remove it", is_unused=True))
+    if errors:
+        raise ScenarioError(errors)
 
 
 def _load_valid_part(source: ScenarioSource, lists: _OptionalLists) -> tuple[model.Scenario, list[Problem]]:
@@ -90,8 +150,13 @@ def _load_valid_part(source: ScenarioSource, lists: _OptionalLists) -> tuple[mod
             raise
 
 
-def _build_remark(key: str, problem: Problem, source: ScenarioSource) -> LocalizedText:
-    reason = build_slot_error(problem, source.path).message
+def _build_warning(problem: Problem, tree: Node | None) -> WarningView:
+    text = translate_or_keep_english(LocalizedText(en=""), problem.message, problem.note, *problem.advice)
+    return WarningView(text, _find_path(tree, problem.spot))
+
+
+def _build_remark(key: str, problem: Problem, file: str) -> LocalizedText:
+    reason = build_slot_error(problem, file).message
     return in_every_language(lambda language: _say(key, why=reason.in_language(language)).text(language))
 
 
@@ -101,11 +166,9 @@ class _OptionalLists:
     The text is never changed: overrides, like `--set`, replace a list by its remaining items.
     """
 
-    def __init__(self, source: ScenarioSource, switches: Sequence[str] | None, override: str) -> None:
-        tree = parse_with_repairs(source.raw, source.path, allow_large=False).tree
-        tree = tree and expand_abbreviations(tree)
+    def __init__(self, tree: Node | None, file: str, switches: Sequence[str] | None, override: str) -> None:
         self._items = {key: _list_items(tree, key) for key in (_EXPECT, _SWITCHES)}
-        self._file = source.path
+        self._file = file
         self._switches = switches
         self._overrides = [override] if override else []
         self.ignored: dict[str, dict[int, Problem]] = {key: {} for key in self._items}
@@ -161,12 +224,25 @@ class _OptionalLists:
 
 
 def _list_items(tree: Node | None, key: str) -> Sequence[Node]:
-    node = translate_keys(tree).get(key) if isinstance(tree, MapNode) else None
+    node = tree.get(key) if isinstance(tree, MapNode) else None
     return node.items if isinstance(node, ListNode) else ()
 
 
-def _is_inside(position: Position, node: Node) -> bool:
-    tokens = list(_walk_positions(node))
+def _find_path(node: Node | None, position: Position) -> TreePath:
+    """Return the keys and indexes that lead to the innermost value at a position. Empty if it is in another file."""
+    if node is None or node.spot.source.name != position.source.name:
+        return ()
+    for index, item in enumerate(node.items if isinstance(node, ListNode) else ()):
+        if _is_inside(position, item):
+            return (index, *_find_path(item, position))
+    for entry in list_entries(node):
+        if _is_inside(position, entry.key, entry.value):
+            return (entry.key.text, *_find_path(entry.value, position))
+    return ()
+
+
+def _is_inside(position: Position, *nodes: Node) -> bool:
+    tokens = [token for node in nodes for token in _walk_positions(node)]
     start = min((token.line, token.column) for token in tokens)
     end = max((token.line, token.column + token.length) for token in tokens)
     return start <= (position.line, position.column) < end

@@ -34,6 +34,7 @@ class SlotError(Struct, frozen=True, rename="camel"):
 
     `message` and `suggestion` appear at the slot; `in_text` is the loader's wording, shown beside the YAML.
     `encodings` are those to choose from for a register, each with names as it reads them.
+    `is_unused` says that the value has no effect, so that the page can remove it.
     """
 
     code: str
@@ -45,6 +46,7 @@ class SlotError(Struct, frozen=True, rename="camel"):
     in_text: LocalizedText
     keys: tuple[str, ...]
     encodings: tuple[tuple[str, str], ...] = ()
+    is_unused: bool = False
 
 
 def build_slot_error(problem: Problem, file: str) -> SlotError:
@@ -61,6 +63,7 @@ def build_slot_error(problem: Problem, file: str) -> SlotError:
         in_text=translate_or_keep_english(code_title, problem.message, problem.note, *problem.advice),
         keys=() if problem.is_fixed_elsewhere else _list_quoted_keys(f"{problem.message} {problem.note}"),
         encodings=tuple(_ENCODING_CHOICE.findall("\n".join(problem.advice))),
+        is_unused=problem.is_unused,
     )
 
 

@@ -172,12 +172,19 @@ def test_a_mistake_in_the_story_is_still_a_problem_and_the_only_one():
 
 
 @pytest.mark.slow
-def test_a_switch_or_a_question_of_nothing_is_left_out_with_a_remark():
+def test_a_switch_or_a_question_of_nothing_is_left_out_with_a_warning():
     text = PLEDGE.replace("{owner: mark}", "[{owner: mark}, {outcome: lost}]") + "switched_off: [gone, sale]\n"
     answer = Page(text).answer()
 
     assert [one["short"]["en"] for one in answer["questions"]] == ["Ann"]
-    assert [word in one["en"] for word, one in zip(("gone", "lost"), answer["remarks"], strict=False)] == [True, True]
+    assert [(one["path"], one["isSkipped"]) for one in answer["warnings"]] == [
+        (["ask", 1], True),
+        (["switched_off", 0], True),
+    ]
+    assert [word in one["text"]["en"] for word, one in zip(("lost", "gone"), answer["warnings"], strict=True)] == [
+        True,
+        True,
+    ]
 
 
 @pytest.mark.slow

@@ -1,0 +1,86 @@
+"""The page answers the question that it shows, from the values that it shows, with what `ipchain check` says."""
+
+import pytest
+
+from ipchain.scenario.files import find_scenario
+from ipchain.scenario.loader import parse
+from tests.support.workbench.checks import text_of
+from tests.support.workbench.tasks import link
+from tests.support.workbench.users import IS_SETTLED
+
+STORY = """\
+ipchain: 1
+offices: [EM, JP, US]
+parties: {alice: {name: Alice}}
+steps:
+  - {id: filing, at: 5 s, register: {right: nova, kind: trade-mark, at_office: EM, owner: alice, words: NOVA}}
+"""
+WEIGHTED = """\
+ipchain: 1
+offices: {EM: {weight: 3}, JP: {weight: 2}, US: {}}
+governance: {model: weighted}
+steps:
+  - {id: motion, at: 5 s, propose: {at_office: EM, decision: suspend-office, office: US}}
+"""
+
+
+@pytest.mark.parametrize("ask", ["{owner: kestrel}", "[owner: kestrel, status: nova]"])
+def test_a_question_that_cannot_be_answered_is_an_error(user, ask):
+    user.go(link(f"{STORY}ask: {ask}\n"))
+    user.wait(IS_SETTLED)
+
+    assert "There is no right 'kestrel'" in user.read(".problem")
+    assert not user.read("#answer .headline")
+
+
+def test_every_warning_of_check_is_in_view(user):
+    text = f"{STORY}language: fr\nconsensus: {{protocol: raft, election_timeout: [20 ms, 30 ms]}}\nfaults: [{{at: 1 s, crash: EM}}, {{at: 1 s, crash: JP}}]\n"
+    _, warnings = parse(text, "mine")
+    user.go(link(text))
+    user.answer()
+
+    assert len(user.read(".warning").splitlines()) == len(warnings) >= 2
+
+
+def test_a_setting_that_every_compared_option_replaces_is_an_error(user):
+    user.go("a-third-stays-away")
+    user.press("All settings")
+    user.press("+ Setting")
+    user.press("Voting: required majority")
+    user.wait(IS_SETTLED)
+    assert "no effect" in user.read(".setting .problem")
+
+    user.press("Remove", ".problem")
+    user.answer()
+    assert text_of(user) == find_scenario("a-third-stays-away").raw.decode()
+
+
+def test_a_compared_rule_is_edited_in_the_form(user):
+    user.go("a-third-stays-away")
+    user.press("All settings")
+    user.type("required majority", "100 %", "[aria-label='a two-thirds majority of all offices']")
+    user.answer()
+
+    assert user.read(".comparison tbody tr:first-child td") == user.read(".comparison tbody tr:nth-child(2) td")
+    assert "{quota: 100 %, voting_period: 10 s}\n    simple-majority" in text_of(user)
+
+
+def test_a_swept_value_is_edited_in_the_form(user):
+    user.go(link(f"{STORY}sweep: {{consensus.protocol: [raft, hub]}}\n"))
+    user.press("All settings")
+    user.choose("Consensus: protocol 2", "PBFT")
+    user.answer()
+
+    assert "PBFT" in user.read(".comparison")
+
+
+def test_an_edit_drops_the_values_that_it_leaves_without_effect(user):
+    user.go(link(WEIGHTED))
+    user.answer()
+    user.choose("Voting", "one office, one vote")
+    user.answer()
+    assert "weight" in user.read("p.note").lower()
+    assert "weight" not in text_of(user)
+
+    user.press("Undo")
+    assert user.run("() => document.querySelector('textarea').value") == WEIGHTED
