@@ -73,9 +73,9 @@ const listSlots = ({ shape }: Key) =>
 
 const getQuestionPath = ({ data }: Story): Path => (Array.isArray(data?.ask) ? ["ask", 0] : ["ask"]);
 
-/** The first question of the latest run, unless the text now asks another. */
-const findAnswered = ({ data, latest }: Story) =>
-  isSame(data?.ask, latest?.data?.ask) ? latest?.answer.questions[0] : undefined;
+/** The first question of the run that is shown, unless the text now asks another. */
+const findAnswered = ({ data, shownRun }: Story) =>
+  isSame(data?.ask, shownRun?.data?.ask) ? shownRun?.answer.questions[0] : undefined;
 
 /** The question that the latest run answered (the text may ask none); until there is such a run, the text's own. */
 function findQuestion(story: Story): EditableQuestion | undefined {
