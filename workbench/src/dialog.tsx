@@ -43,8 +43,8 @@ export function askForChoice(title: string, options: Option[]): Promise<string |
   return new Promise((resolve) => {
     let choice: string | undefined;
     openDialog(title, () => {
-      // The next dialog must not open before this one has gone.
-      useLayoutEffect(() => () => resolve(choice), []);
+      // A button closes the dialog first, and only then sets the choice.
+      useLayoutEffect(() => () => queueMicrotask(() => resolve(choice)), []);
       return (
         <div class="choices">
           {options.map(({ value, label }) => (

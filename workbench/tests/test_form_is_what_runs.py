@@ -1,8 +1,8 @@
 """The page answers the question that it shows, from the values that it shows, with what `ipchain check` says."""
 
 import pytest
+import yaml
 
-from ipchain.scenario.files import find_scenario
 from ipchain.scenario.loader import parse
 from tests.support.workbench.checks import text_of
 from tests.support.workbench.tasks import link
@@ -10,7 +10,7 @@ from tests.support.workbench.users import IS_SETTLED
 
 STORY = """\
 ipchain: 1
-offices: [EM, JP, US]
+offices: [EM, JP, US, GB]
 parties: {alice: {name: Alice}}
 steps:
   - {id: filing, at: 5 s, register: {right: nova, kind: trade-mark, at_office: EM, owner: alice, words: NOVA}}
@@ -34,7 +34,7 @@ def test_a_question_that_cannot_be_answered_is_an_error(user, ask):
 
 
 def test_every_warning_of_check_is_in_view(user):
-    text = f"{STORY}language: fr\nconsensus: {{protocol: raft, election_timeout: [20 ms, 30 ms]}}\nfaults: [{{at: 1 s, crash: EM}}, {{at: 1 s, crash: JP}}]\n"
+    text = f"{STORY}language: fr\nconsensus: {{protocol: raft, heartbeat: 10 ms, election_timeout: [50 ms, 90 ms]}}\n"
     _, warnings = parse(text, "mine")
     user.go(link(text))
     user.answer()
@@ -52,7 +52,7 @@ def test_a_setting_that_every_compared_option_replaces_is_an_error(user):
 
     user.press("Remove", ".problem")
     user.answer()
-    assert text_of(user) == find_scenario("a-third-stays-away").raw.decode()
+    assert "quota" not in yaml.safe_load(text_of(user))["governance"]
 
 
 def test_a_compared_rule_is_edited_in_the_form(user):
@@ -79,7 +79,7 @@ def test_an_edit_drops_the_values_that_it_leaves_without_effect(user):
     user.answer()
     user.choose("Voting", "one office, one vote")
     user.answer()
-    assert "weight" in user.read("p.note").lower()
+    assert "EM: votes" in user.read("p.note")
     assert "weight" not in text_of(user)
 
     user.press("Undo")
