@@ -14,7 +14,7 @@ from msgspec import Meta, Struct
 
 from ipchain.foundation.names import OfficeId
 from ipchain.report.answers.model import JurisdictionAnswer
-from ipchain.report.answers.on_rights import group_parts_by_office
+from ipchain.report.answers.register_parts import group_parts_by_office
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.answers.standard_questions import list_named_rights
 from ipchain.report.answers.table_rows import describe_recorded_owners

@@ -16,7 +16,8 @@ from ipchain.api.export import export, table
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.interop.certificate_file import read_certificate
 from ipchain.report.answers.figures import get_outcomes
-from ipchain.report.answers.on_rights import answer_owner, answer_status
+from ipchain.report.answers.on_owner import answer_owner
+from ipchain.report.answers.on_status import answer_status
 from ipchain.report.captions import caption_finished_step
 from ipchain.report.data.tracks import TrackBuilder, find_change_at
 from ipchain.rights.reasons import REASONS

@@ -17,10 +17,14 @@ The whole answer
     none)
 
 One question
-    `replies` (dispatches by kind), `on_rights` (legal questions), `on_run` (all others), `asking` (`ipchain ask`),
+    `replies` (dispatches by kind), `on_run` (questions that are not legal), `asking` (`ipchain ask`),
     `standard_questions` (those that fit any run), `what_changed` (two runs compared), `missing_subjects` (why there is
     no such right or act), `member_states` (a state that a regional right reaches), `scope` (what the simulated law
     omits)
+
+Legal questions, one module for each
+    `on_owner`, `on_holder_name`, `on_licensees`, `on_status`, `on_priority_date`, `on_settles`, `on_legal_effect`,
+    `on_owed`. They share `reply_parts`, `register_parts`, `division_labels` and `office_answers`.
 
 Wording and arrangement
     `statements` (an answer as a full sentence), `short` (as a headline), `first_screen` (what is shown first), `layout`

@@ -10,7 +10,19 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from ipchain.report.answers import on_rights, on_run, portfolio, rewrites
+from ipchain.report.answers import (
+    on_holder_name,
+    on_legal_effect,
+    on_licensees,
+    on_owed,
+    on_owner,
+    on_priority_date,
+    on_run,
+    on_settles,
+    on_status,
+    portfolio,
+    rewrites,
+)
 from ipchain.report.answers.assumed import add_assumptions
 from ipchain.report.answers.deadlines import explain_dating_rule
 from ipchain.report.answers.first_screen import choose_main_grounds
@@ -32,12 +44,12 @@ from ipchain.sentences.moments import format_wait
 from ipchain.simulator.facts.run_facts import RunFacts
 
 _ANSWER_FUNCTIONS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], QuestionReply]]] = {
-    "owner": on_rights.answer_owner,
-    "status": on_rights.answer_status,
-    "priority_date": on_rights.answer_priority_date,
-    "settles": on_rights.answer_settles,
-    "legal_effect": on_rights.answer_legal_effect,
-    "owed": on_rights.answer_owed,
+    "owner": on_owner.answer_owner,
+    "status": on_status.answer_status,
+    "priority_date": on_priority_date.answer_priority_date,
+    "settles": on_settles.answer_settles,
+    "legal_effect": on_legal_effect.answer_legal_effect,
+    "owed": on_owed.answer_owed,
     "outcome": on_run.answer_outcome,
     "confidential": on_run.answer_confidential,
     "decision": on_run.answer_decision,
@@ -45,8 +57,8 @@ _ANSWER_FUNCTIONS: Final[Mapping[QuestionKind, Callable[[RunFacts, Question], Qu
     "always": on_run.answer_always,
     "metric": on_run.answer_metric,
     "noticed": rewrites.answer_noticed,
-    "holder_name": on_rights.answer_holder_name,
-    "licensees": on_rights.answer_licensees,
+    "holder_name": on_holder_name.answer_holder_name,
+    "licensees": on_licensees.answer_licensees,
     "portfolio": portfolio.answer_portfolio,
 }
 

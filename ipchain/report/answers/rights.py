@@ -1,6 +1,6 @@
 """Builds the clauses on refusals, priority, opposition, confidential texts and identical marks.
 
-`on_rights`, `on_run` and `steps` use them as grounds. An extension asks further offices to protect a right; each of
+The `on_*` modules and `steps` use them as grounds. An extension asks further offices to protect a right; each of
 them is a "designation", and answers with a ledger entry of its own.
 """
 

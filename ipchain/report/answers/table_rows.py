@@ -20,7 +20,7 @@ from msgspec.structs import replace
 
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EffectShown
-from ipchain.report.answers import deadlines, effects, later_assignees, on_rights, scope
+from ipchain.report.answers import deadlines, effects, later_assignees, on_owner, on_status, scope
 from ipchain.report.answers.forked_owners import is_read_from_one_copy
 from ipchain.report.answers.legal_names import describe_place, ground_clause
 from ipchain.report.answers.model import JurisdictionAnswer, QuestionReply, Tone
@@ -34,6 +34,7 @@ from ipchain.report.answers.owners_in_law import (
     is_applicant_at_epo,
     list_assignment_effects,
 )
+from ipchain.report.answers.register_parts import group_parts_by_office
 from ipchain.report.answers.short import split_answer
 from ipchain.report.answers.short_grounds import (
     ShortGround,
@@ -240,7 +241,7 @@ def list_owner_rows(run: RunFacts, reply: QuestionReply) -> Iterator[Jurisdictio
         right = run.law.state.rights[right_id]
         for office, owners in find_owners_in_law(run, right, list(title["in_law"])).items():
             is_shared_office = sum(office in other["in_law"] for other in titles.values()) > 1
-            details = [on_rights.describe_burdens(run, right, [office])]
+            details = [on_owner.describe_burdens(run, right, [office])]
             if isinstance(owners, str):
                 value = case_clause(owners)
                 ground = _explain_open_title(run, right, office, owners)
@@ -490,14 +491,14 @@ def _get_assignment(run: RunFacts, effect: EffectShown) -> Assign:
 
 def list_status_rows(run: RunFacts, question: Question, reply: QuestionReply) -> Iterator[JurisdictionAnswer]:
     """Yield for each office whether the right is in force there. Divisions have rows only if their status differs."""
-    parts_by_office = on_rights.group_parts_by_office(run, question.right)
+    parts_by_office = group_parts_by_office(run, question.right)
     limits = scope.find_limits(run, question)
     for office, status in reply.value.items():
-        parts = parts_by_office.get(office) or on_rights.group_parts_by_office(run, question.right, office).get(office)
+        parts = parts_by_office.get(office) or group_parts_by_office(run, question.right, office).get(office)
         if office in limits:
             yield _build_row(run, question.right, office, case_clause("unknown"), explain_limit(run, limits[office]))
         elif parts:
-            statuses = (on_rights.describe_part_status(run, right, part) for right, part in parts)
+            statuses = (on_status.describe_part_status(run, right, part) for right, part in parts)
             is_divided = len({answer for _, answer in statuses}) > 1
             for right, part in parts if is_divided else parts[:1]:
                 yield _build_status_row(run, right, part, is_divided=is_divided)
@@ -507,10 +508,10 @@ def list_status_rows(run: RunFacts, question: Question, reply: QuestionReply) ->
 
 
 def _build_status_row(run: RunFacts, right: Right, part: RegisterPart, *, is_divided: bool) -> JurisdictionAnswer:
-    status, answer = on_rights.describe_part_status(run, right, part)
-    has_lost_classes = on_rights.has_lost_classes(run, right, part)
+    status, answer = on_status.describe_part_status(run, right, part)
+    has_lost_classes = on_status.has_lost_classes(run, right, part)
     if has_lost_classes:  # the row has its own column for them
-        _, _, answer = on_rights.decide_in_force(run, right, part)
+        _, _, answer = on_status.decide_in_force(run, right, part)
     value, *details = split_answer(answer)
     if status["is"] == "yes" and status["day"]:
         value = case_clause("yes")
@@ -518,7 +519,7 @@ def _build_status_row(run: RunFacts, right: Right, part: RegisterPart, *, is_div
     if part.office == EPO and status["is"] == "yes":
         details.append(scope.scope_clause("national-upkeep"))
 
-    rule = on_rights.find_rule_of_state(run, right, part)
+    rule = on_status.find_rule_of_state(run, right, part)
     standing = run.law.find_standing(right, part)
     if standing.missing_facts:
         ground = explain_unknown_law(run, part.office, standing.missing_facts)
@@ -547,5 +548,5 @@ def _build_status_row(run: RunFacts, right: Right, part: RegisterPart, *, is_div
 
 def list_grounds_of_states(run: RunFacts, question: Question) -> list[Sentence]:
     """List the grounds that the rows of a status table already state, so that its notes need not repeat them."""
-    all_parts = (pair for parts in on_rights.group_parts_by_office(run, question.right).values() for pair in parts)
-    return list(filter(None, (on_rights.explain_state(run, right, part) for right, part in all_parts)))
+    all_parts = (pair for parts in group_parts_by_office(run, question.right).values() for pair in parts)
+    return list(filter(None, (on_status.explain_state(run, right, part) for right, part in all_parts)))

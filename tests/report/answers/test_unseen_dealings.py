@@ -2,7 +2,8 @@
 
 import pytest
 
-from ipchain.report.answers.on_rights import answer_legal_effect, answer_owner
+from ipchain.report.answers.on_legal_effect import answer_legal_effect
+from ipchain.report.answers.on_owner import answer_owner
 from ipchain.scenario.loader import parse
 from ipchain.scenario.sections.questions import Question
 from ipchain.simulator.facts.run_facts import RunFacts

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.report.answers.on_rights import answer_legal_effect
+from ipchain.report.answers.on_legal_effect import answer_legal_effect
 from ipchain.report.data.legal import gather_legal
 from ipchain.report.data.story import gather_story
 from ipchain.report.summary import collect_run_inputs, summarise

@@ -7,7 +7,7 @@ from unittest.mock import patch
 from msgspec.structs import replace
 
 from ipchain.node import control_readings
-from ipchain.report.answers import on_rights
+from ipchain.report.answers import division_labels
 from ipchain.report.data import rights as report_rights
 from ipchain.rights import recorded_dealings
 from ipchain.rights.register_files import st96
@@ -76,7 +76,7 @@ def merge_classes_across_offices():
     def label_with_all_classes(_run, right, _family, clause, _offices):
         return question_clause("for-classes", classes=right.nice_classes, count=len(right.nice_classes), what=clause)
 
-    return patch.object(on_rights, "_label_division", label_with_all_classes)
+    return patch.object(division_labels, "_label_division", label_with_all_classes)
 
 
 def ignore_later_entries():
