@@ -90,6 +90,11 @@ export abstract class Draft {
   /** Called after each change of the text. `isEdit` is false if the text came from the storage, a link or a file. */
   protected abstract onChange(isEdit: boolean): void;
 
+  /** True if one edit, which was not typed as YAML, has made the current text of this one. */
+  protected isOneFormEditFrom(text?: string): boolean {
+    return this.typedAt === -Infinity && this.undoStack.at(-1) === text;
+  }
+
   /** Take the text as any tab last left it. */
   protected readStoredText(): void {
     this.storedText = loadStored(`story:${this.id}`);

@@ -30,9 +30,9 @@ import {
   findShipped,
   site,
 } from "./site";
-import { isNeedsFile, parseValues, withSwitchToggled } from "./text";
-import { isSame, type Mapping } from "./values";
-import { say } from "./words";
+import { isNeedsFile, parseValues, withoutValues, withSwitchToggled } from "./text";
+import { get, isSame, type Mapping } from "./values";
+import { formatList, formatPathLabel, say } from "./words";
 
 export type { Problem, Run };
 
@@ -260,12 +260,28 @@ export class Story extends Draft {
       const run = this.cacheRun({ text, data, files, seeds, answer: reply.answer, hints: new Map() });
       this.showRun(run);
       if (isAllSeeds) this.keepAllSeedsRun(run);
-    } else if (reply.problems.length > 0) {
-      this.problems = addPaths(reply.problems, data ? text : "");
-      this.shownRun = null;
-    } else if (!isCheck) this.failure = new NoResult("too-long");
+    } else if (reply.problems.length > 0) this.showProblems(addPaths(reply.problems, data ? text : ""));
+    else if (!isCheck) this.failure = new NoResult("too-long");
     update();
     this.scheduleHints();
+  }
+
+  /** Show the errors. Values that an edit in the form has left without effect go instead, as part of that edit. */
+  private showProblems(problems: Problem[]): void {
+    const isFormEdit = this.isOneFormEditFrom(this.latest?.text);
+    const paths = problems.map(({ path }) => path);
+    const wereUsed = paths.every(
+      (path) => path.length > 0 && isSame(get(this.data, path), get(this.latest?.data, path)),
+    );
+    const isRemovable = isFormEdit && wereUsed && problems.every(({ isUnused }) => isUnused);
+    const text = isRemovable ? withoutValues(this.text, paths) : this.text;
+    if (text === this.text) {
+      this.problems = problems;
+      this.shownRun = null;
+    } else {
+      this.setText(text);
+      update({ note: say("unused-removed", { what: formatList(paths.map(formatPathLabel)) }) });
+    }
   }
 
   /** All seeds take minutes, so they give way to an edit, and to the work for another page. */
