@@ -85,8 +85,13 @@ export function Slot(given: SlotProps) {
     );
   }
   if (shape.is === "group") return <Details story={story} path={path} keys={shape.keys} owner={of.key} />;
-  if (shape.is === "choice")
-    return <Details story={story} path={path} keys={[...shape.words, ...shape.keys]} shown={["id"]} />;
+  if (shape.is === "choice") {
+    return (
+      <span class="entry">
+        <Details story={story} path={path} keys={[...shape.words, ...shape.keys]} shown={["id", "label", "why"]} />
+      </span>
+    );
+  }
   if (shape.is === "keyed") return <Pairs {...props} name={shape.key} item={shape.of} />;
   if (shape.is === "scalar") return <TypedSlot {...props} example={shape.example} kind={shape.kind} />;
   if (shape.is !== "list") return <TypedSlot {...props} />;
@@ -100,7 +105,9 @@ export function Slot(given: SlotProps) {
       {isImplied && props.empty}
       {items.map((item, i) => (
         <Fragment key={i}>
-          {i > 0 && (shape.of.is === "list" ? lookUp("language", "and") : lookUp("language", "comma"))}
+          {i > 0 &&
+            shape.of.is !== "choice" &&
+            (shape.of.is === "list" ? lookUp("language", "and") : lookUp("language", "comma"))}
           {isGroup(item) && "("}
           <Slot
             story={story}

@@ -128,7 +128,7 @@ def test_a_second_download_of_the_keys_and_a_certificate_in_a_mail_are_recognise
     user.give("Open a file", keys)
     assert keys.name in user.see("[data-role=keys]")
     user.give("Open a file", mail)
-    user.see("[data-verdict=genuine]")
+    assert ipchain.verify(mail, keys).text().splitlines()[0] in user.see("[data-verdict]")
 
 
 def test_a_renamed_party_has_its_new_name_in_a_certificate(user, tmp_path):
