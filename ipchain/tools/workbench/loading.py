@@ -14,7 +14,8 @@ from ipchain.api.scenario import Scenario
 from ipchain.problems import OVERRIDE_SOURCE, Position, Problem, ScenarioError, has_errors
 from ipchain.scenario import model
 from ipchain.scenario.files import SUFFIX, ScenarioSource, is_needs_file, make_source_in_memory
-from ipchain.scenario.loader import load, load_dropping_unfit_questions, parse_written_tree
+from ipchain.scenario.loader import load, load_dropping_unfit_questions
+from ipchain.scenario.loading.trees import parse_written_tree
 from ipchain.scenario.reading.abbreviations import expand_abbreviations
 from ipchain.scenario.reading.merging import list_entries
 from ipchain.scenario.reading.repair import parse_with_repairs
