@@ -18,7 +18,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.messages import BlockRecord
 from ipchain.report import tables
 from ipchain.report.tables import Column, Value
-from ipchain.rights.entry_reader import parse_entry
+from ipchain.rights.records.entry_reader import parse_entry
 
 _BLOCK_COLUMNS: Final = (
     Column("height", "whole", "block height, from 1"),

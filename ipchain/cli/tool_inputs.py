@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Final, Protocol
 
 if TYPE_CHECKING:  # `--help` loads neither the runner nor the reports
     from ipchain.cli.exit_codes import Exit
-    from ipchain.cli.run_outcomes import RunBatch, RunSettings
+    from ipchain.cli.running.run_outcomes import RunBatch, RunSettings
     from ipchain.problems import Problem
     from ipchain.report.comparison.conclusion import Conclude, StoredConclusion
     from ipchain.report.comparison.summary import ComparisonSummary

@@ -3,7 +3,7 @@
 Entries accumulate during the interval, because a block costs as much as dozens of entries (PBFT paper, section 5.1.3).
 
 The register trusts the timestamp of a block: it ends votes by it and limits the date of entries
-(`rights.calendar.compute_latest_legal_date`). A voter therefore compares the timestamp with its own clock.
+(`rights.office_law.calendar.compute_latest_legal_date`). A voter therefore compares the timestamp with its own clock.
 
 Not here: the block size, and Tendermint's narrower rule for timestamps (`tendermint.values`).
 """

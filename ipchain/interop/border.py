@@ -74,13 +74,13 @@ from ipchain.interop.registry import IdentityReplica, split_into_notices
 from ipchain.interop.sharing import RecordSharing
 from ipchain.ledger.key_registry import KeyChangeApplied, KeyRegistry
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.rights import clauses
-from ipchain.rights.reasons import REASONS
-from ipchain.rights.receipt import Receipt
-from ipchain.rights.record_items import encode_items
+from ipchain.rights.linked_ledgers.record_items import encode_items
+from ipchain.rights.linked_ledgers.requests import OutgoingRequest, RequestDecision
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.reasons import REASONS
+from ipchain.rights.records.receipt import Receipt
+from ipchain.rights.records.ruling import Refused, Ruling
 from ipchain.rights.register import Registers
-from ipchain.rights.requests import OutgoingRequest, RequestDecision
-from ipchain.rights.ruling import Refused, Ruling
 from ipchain.rights.view import EntryAt
 
 __all__ = [

@@ -87,7 +87,7 @@ class ExtractWithNames(CertificateExtract, frozen=True, tag=469):
 class ExtractAcrossDivisions(ExtractWithNames, frozen=True, tag=468):
     """The extract of a right that its entry reached through `other_division`, a right of the same family.
 
-    `rights.certificates.find_other_division` says when. `changed_names` may be empty.
+    `rights.evidence.certificates.find_other_division` says when. `changed_names` may be empty.
     """
 
     other_division: str

@@ -5,7 +5,8 @@ refers to them. Otherwise each request carries a dossier of the right.
 
 This needs neither keys nor outboxes, so a report can replay it from a trace.
 
-Not here: proofs, expiry and outboxes (`border`), and the law (`ipchain.rights.requests`, `ipchain.rights.crossing`).
+Not here: proofs, expiry and outboxes (`border`), and the law (`ipchain.rights.linked_ledgers.requests`,
+`ipchain.rights.linked_ledgers.crossing`).
 """
 
 from typing import Final
@@ -18,13 +19,13 @@ from ipchain.foundation.names import OfficeId, RightId
 from ipchain.interop.packets import NO_OFFICE, News, Packet, PacketKind, SendPacket, SharingPacket
 from ipchain.interop.publishing import PieceAssembler
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.rights import crossing, requests
-from ipchain.rights.crossing import Cargo
-from ipchain.rights.receipt import Receipt
-from ipchain.rights.record_items import FILING, Key, RecordItem, decode_items
+from ipchain.rights.linked_ledgers import crossing, requests
+from ipchain.rights.linked_ledgers.crossing import Cargo
+from ipchain.rights.linked_ledgers.record_items import FILING, Key, RecordItem, decode_items
+from ipchain.rights.linked_ledgers.requests import OutgoingRequest, RequestDecision
+from ipchain.rights.records.receipt import Receipt
+from ipchain.rights.records.ruling import Entered, Refused
 from ipchain.rights.register import Registers
-from ipchain.rights.requests import OutgoingRequest, RequestDecision
-from ipchain.rights.ruling import Entered, Refused
 from ipchain.rights.view import EntryAt
 
 FORMAL_REFUSALS: Final = {

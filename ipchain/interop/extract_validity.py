@@ -11,11 +11,11 @@ from typing import Final, get_args
 
 from ipchain.foundation.names import OfficeId
 from ipchain.interop.certificate_file import CertificateExtract, ExtractAcrossDivisions, ExtractWithNames
-from ipchain.rights.items import InterestSort
-from ipchain.rights.law import LIFE_CYCLE_TABLES, get_import_table
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.rights.unknown_law import build_unknown_law_cycle
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase, State
+from ipchain.rights.office_law.law import LIFE_CYCLE_TABLES, get_import_table
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.office_law.unknown_law import build_unknown_law_cycle
+from ipchain.rights.records.items import InterestSort
 from ipchain.rights.view import Owners
 
 DIVISION_SUFFIX: Final = "(/[2-9]|/[1-9][0-9]+)"

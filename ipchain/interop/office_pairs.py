@@ -28,9 +28,9 @@ from ipchain.interop.status import (
     compute_status_kappa,
     list_resting_states,
 )
-from ipchain.rights.law import build_office_law
-from ipchain.rights.legal_profile import Kind, LegalProfile
-from ipchain.rights.lifecycle import LifeCycle, State
+from ipchain.rights.life_cycles.lifecycle import LifeCycle, State
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.office_law.legal_profile import Kind, LegalProfile
 
 
 class CodeAgreement(Struct, frozen=True):

@@ -15,7 +15,7 @@ from ipchain.foundation.names import Digest, Micros, OfficeId, RightId
 from ipchain.governance.motions import Content
 from ipchain.identity.holders import EnrolHolder, HolderAct, HolderRecord, MergeHolders, SplitHolder
 from ipchain.rights.actions import License
-from ipchain.rights.crossing import Dossier
+from ipchain.rights.linked_ledgers.crossing import Dossier
 
 PacketKind = Literal[
     "extension", "licence", "title", "heartbeat", "decision", "key", "holder", "items", "again", "edition"

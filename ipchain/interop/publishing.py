@@ -4,7 +4,8 @@ A right is published on every link that it has crossed, and so are its basis and
 link is forwarded over the others. An update that does not fit into one packet is split into pieces, and takes effect
 when the last piece has arrived.
 
-Not here: the items themselves (`ipchain.rights.shared_record`), and applying received items (`exchange`).
+Not here: the items themselves (`ipchain.rights.linked_ledgers.shared_record`), and applying received items
+(`exchange`).
 """
 
 from collections.abc import Iterable, Iterator
@@ -12,9 +13,9 @@ from typing import Final
 
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.interop.packets import News
-from ipchain.rights.record_items import INTERNATIONAL, TITLE, Key, RecordItem, encode_items, is_shared
+from ipchain.rights.linked_ledgers.record_items import INTERNATIONAL, TITLE, Key, RecordItem, encode_items, is_shared
+from ipchain.rights.linked_ledgers.shared_record import WrittenItems
 from ipchain.rights.register import Registers
-from ipchain.rights.shared_record import WrittenItems
 
 PIECE_BYTES: Final = 8 * 1024
 """Half the size limit of a packet. The other half is for the request."""

@@ -19,8 +19,8 @@ from msgspec import Struct
 
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.structs import replaceable
-from ipchain.rights.legal_profile import Fact, Kind, LegalProfile, OppositionMode
-from ipchain.rights.periods import PRIORITY_PERIODS
+from ipchain.rights.office_law.legal_profile import Fact, Kind, LegalProfile, OppositionMode
+from ipchain.rights.records.periods import PRIORITY_PERIODS
 
 STATUS: Final = "status"
 """The only field whose values are translated, from each office's codes into common status words and back."""

@@ -32,9 +32,9 @@ from ipchain.interop.packets import (
     get_record_update,
 )
 from ipchain.interop.publishing import Publisher
-from ipchain.rights import clauses
 from ipchain.rights.actions import License
-from ipchain.rights.record_items import RecordItem, encode_items
+from ipchain.rights.linked_ledgers.record_items import RecordItem, encode_items
+from ipchain.rights.office_law import clauses
 from ipchain.rights.register import Registers
 from ipchain.rights.view import EntryAt
 

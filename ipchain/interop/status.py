@@ -19,8 +19,8 @@ from msgspec import Struct
 
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.structs import replaceable
-from ipchain.rights.legal_profile import Fact, Kind
-from ipchain.rights.lifecycle import Event, LifeCycle, State
+from ipchain.rights.life_cycles.lifecycle import Event, LifeCycle, State
+from ipchain.rights.office_law.legal_profile import Fact, Kind
 
 
 class CommonStatus(Enum):

@@ -15,5 +15,5 @@ Read `node` first.
 | recording, replay | record inputs and replay them |
 | failpoints | places where tests kill a node |
 
-Not here: the office (`ipchain.office`), the command line (`ipchain.cli.node_run`).
+Not here: the office (`ipchain.office`), the command line (`ipchain.cli.offices.node_run`).
 """

@@ -32,10 +32,10 @@ from ipchain.node.host import AsyncOfficeHost
 from ipchain.office.office import Office
 from ipchain.office.state import ReplicatedState
 from ipchain.office.used_references import ListedEntry
-from ipchain.rights.family import walk_family
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.right import Right
-from ipchain.rights.status import find_known_start, find_status
+from ipchain.rights.records.family import walk_family
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.right import Right
+from ipchain.rights.records.status import find_known_start, find_status
 
 MAX_ITEMS: Final = 500
 """The limit of rights or blocks in one reply."""

@@ -21,7 +21,7 @@ from ipchain.identity.confidential import Opening, compute_commitment
 from ipchain.identity.key_history import KeyHistory
 from ipchain.ledger.transaction import SignedTransaction, find_signing_key, is_signed_with_unknown_key
 from ipchain.office.disclosure import Disclosure
-from ipchain.rights.confidential_action import find_confidential_contents
+from ipchain.rights.records.confidential_action import find_confidential_contents
 
 Judgement = Literal["as-entered", "another-text", "former-key", "unknown-key", "not-signed", "no-contents"]
 """`former-key`: signed with a key that was replaced or revoked since, which a thief may have; an office has to say

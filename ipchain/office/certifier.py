@@ -1,6 +1,7 @@
 """What an office signs for others (certificates, vouchers, endorsements, proofs), and its check of a certificate.
 
-Not here: their formats (`ipchain.interop`), and which entry a certificate shows (`ipchain.rights.certificates`).
+Not here: their formats (`ipchain.interop`), and which entry a certificate shows
+(`ipchain.rights.evidence.certificates`).
 """
 
 from datetime import date
@@ -19,7 +20,7 @@ from ipchain.office.history import DecidedBlocks
 from ipchain.office.mempool import NO_KEY
 from ipchain.office.own_entries import OwnEntries
 from ipchain.office.state import ReplicatedState
-from ipchain.rights.certificates import (
+from ipchain.rights.evidence.certificates import (
     find_division_to_certify,
     find_entry_to_certify,
     find_newest_hand_over,
@@ -27,9 +28,9 @@ from ipchain.rights.certificates import (
     list_own_entries_to_certify,
     list_rights_sharing_goods,
 )
-from ipchain.rights.clauses import RESOLVED_SCOPE
-from ipchain.rights.entry_reader import parse_entry
-from ipchain.rights.right import Right
+from ipchain.rights.office_law.clauses import RESOLVED_SCOPE
+from ipchain.rights.records.entry_reader import parse_entry
+from ipchain.rights.records.right import Right
 from ipchain.rights.view import EntryAt
 
 

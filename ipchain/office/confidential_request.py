@@ -24,8 +24,8 @@ from ipchain.identity.confidential import (
 from ipchain.ledger.transaction import Endorsements, Transaction
 from ipchain.office.endorsements import Endorsed
 from ipchain.rights.actions import Action, Identified, encode_action
-from ipchain.rights.confidential_action import ConfidentialAction, decode_confidential_action, encode_binding
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
+from ipchain.rights.records.confidential_action import ConfidentialAction, decode_confidential_action, encode_binding
 
 
 class ConfidentialRequest(Struct, frozen=True, array_like=True, tag=12):

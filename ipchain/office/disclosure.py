@@ -24,7 +24,7 @@ from ipchain.identity.confidential import (
 )
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.office import Office
-from ipchain.rights.confidential_action import find_confidential_contents
+from ipchain.rights.records.confidential_action import find_confidential_contents
 from ipchain.rights.view import EntryAt
 
 NoContents = Literal["no-contents"]

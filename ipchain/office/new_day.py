@@ -8,7 +8,8 @@ is not persisted before it is sent.
 The block's own time cannot give the day, because one wrong clock can move block times for good. A Byzantine proposer
 can omit the note.
 
-Not here: the day from which an entry counts (`rights.entry_reader`), and the bound on dates (`rights.calendar`).
+Not here: the day from which an entry counts (`rights.records.entry_reader`), and the bound on dates
+(`rights.office_law.calendar`).
 """
 
 from datetime import date
@@ -19,8 +20,8 @@ from msgspec import Struct
 from ipchain.interop.packets import VERBS as BORDER_VERBS
 from ipchain.ledger.transaction import Transaction
 from ipchain.rights.actions import ALL_VERBS, IMPORT, RECEIVED_PREFIX, VERB_OF, Answer, Assign, License, Pledge, Record
-from ipchain.rights.calendar import add_term
-from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, DatedBy
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.legal_profile import DEFAULT_RECEIPT_LIMIT, DatedBy
 
 NEW_DAY: Final = "new-day"
 """The verb of a note, and of the request that tells an office the date."""

@@ -14,7 +14,7 @@ from ipchain.office.disclosure import Disclosure, check_disclosure, read_confide
 from ipchain.office.endorsements import NOT_ENDORSED, Endorsed
 from ipchain.office.office import Office
 from ipchain.office.state import find_endorsable_act
-from ipchain.rights.items import Deposited
+from ipchain.rights.records.items import Deposited
 
 UNKNOWN_RIGHT = "unknown-right"
 

@@ -9,12 +9,12 @@ from ipchain.errors import UsageError
 from ipchain.foundation.choices import ExportFormat as ExportFormat  # noqa: PLC0414 - part of this interface
 from ipchain.foundation.suggestions import format_short_list
 from ipchain.foundation.user_files import Output, find_owning_folder, write_files
+from ipchain.register_files.st96 import NEVER_CARRIED, NOT_CARRIED, export_st96
 from ipchain.report.register_tables import PartyNames
 from ipchain.report.run_tables import TABLES_NEEDING_EVENTS, build_run_tables
 from ipchain.report.summary import ASSUMED_LAW_NOTE, Summary
 from ipchain.report.tables import Format, Table, encode_table
-from ipchain.rights.extracts import RegisterExtract
-from ipchain.rights.register_files.st96 import NEVER_CARRIED, NOT_CARRIED, export_st96
+from ipchain.rights.legal_effects.extracts import RegisterExtract
 from ipchain.sentences.amounts import format_count
 from ipchain.simulator.facts.run_facts import RunFacts
 

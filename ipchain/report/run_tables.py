@@ -19,7 +19,7 @@ from ipchain.report.register_tables import REGISTER_TABLE_BUILDERS
 from ipchain.report.request_counts import LOWER_BOUNDS_COLUMN, REQUEST_COLUMNS, list_request_values
 from ipchain.report.summary import Summary, mentions_assumed_law
 from ipchain.report.tables import Column, Table, Value, mark_assumed_law, merge_ledger_tables
-from ipchain.rights.receipt import name_outcome
+from ipchain.rights.records.receipt import name_outcome
 from ipchain.scenario.sections.steps import VERBS_WITHOUT_ENTRY
 from ipchain.simulator.facts.records import Ballot, FaultSpan, Motion
 from ipchain.simulator.facts.run_facts import RunFacts

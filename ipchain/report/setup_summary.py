@@ -11,7 +11,7 @@ from ipchain.report.answers.expected import list_expectation_remarks
 from ipchain.report.answers.faults import describe_missed_faults
 from ipchain.report.costs import describe_costs
 from ipchain.report.timeline.wording import get_protocol_name
-from ipchain.rights.legal_profile import RegisterMode
+from ipchain.rights.office_law.legal_profile import RegisterMode
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import split_by_ledger
 from ipchain.scenario.tolerance import build_initial_tolerance

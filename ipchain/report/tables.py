@@ -17,7 +17,7 @@ from typing import Final, Literal
 import msgspec
 
 from ipchain.errors import ComputerError
-from ipchain.rights.register_files.csv_lines import format_csv_line
+from ipchain.register_files.csv_lines import format_csv_line
 
 Value = str | int | float | bool | None
 Kind = Literal["text", "whole", "number", "yes-no"]

@@ -18,8 +18,8 @@ from ipchain.governance.electorate import Rule
 from ipchain.governance.motions import KIND_OF, AmendRule, ChangeRules, ExpelOffice, SuspendOffice, Upgrade
 from ipchain.governance.periods import LedgerCalendar
 from ipchain.governance.settings import parse_settings_change
-from ipchain.rights.clauses import NAMED_CHANGES
-from ipchain.rights.law import parse_law_version
+from ipchain.rights.office_law.clauses import NAMED_CHANGES
+from ipchain.rights.office_law.law import parse_law_version
 from ipchain.scenario.checking.step_dates import find_earliest_step_times
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import find_link_to_office, list_remote_offices

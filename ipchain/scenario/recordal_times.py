@@ -4,9 +4,9 @@ from datetime import datetime, time
 
 from ipchain.foundation.names import Micros
 from ipchain.foundation.run_clock import MICROSECOND
-from ipchain.rights.calendar import add_term
-from ipchain.rights.clauses import ROYALTY_BY_CONTRACT
-from ipchain.rights.refused_licences import UNRECORDABLE
+from ipchain.rights.dealings.refused_licences import UNRECORDABLE
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.clauses import ROYALTY_BY_CONTRACT
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Step
 

@@ -11,9 +11,9 @@ from ipchain.identity.confidential import IdealCiphers
 from ipchain.ledger.transaction import SignedTransaction, Transaction
 from ipchain.office.confidential_request import ConfidentialRequest, DepositRequest, seal_confidential_request
 from ipchain.office.state import Request, encode_request
-from ipchain.rights.calendar import add_term
-from ipchain.rights.law import build_office_laws
-from ipchain.rights.receipt import Receipt
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.law import build_office_laws
+from ipchain.rights.records.receipt import Receipt
 from ipchain.rights.register import Registers
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import STEP_VERBS, Certify, Jump, Step, build_step_request

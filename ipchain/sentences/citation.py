@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from ipchain.rights.legal_profile import UNCITED, Confidence, Fact, Kind
+from ipchain.rights.office_law.legal_profile import UNCITED, Confidence, Fact, Kind
 from ipchain.sentences.sentence import Section, Sentence, iter_clauses
 
 _say: Final = Section("citation")

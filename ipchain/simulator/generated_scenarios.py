@@ -11,8 +11,8 @@ from typing import Final
 from ipchain.consensus.catalogue import Settings, model_of
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.governance.constitution import Constitution
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.legal_profile import (
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.legal_profile import (
     Confidence,
     Effect,
     Fact,

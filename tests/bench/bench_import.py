@@ -10,7 +10,7 @@ import json
 import sys
 import time
 
-from ipchain.rights.register_files.records import MAX_RECORDS, UnreadableRegister
+from ipchain.register_files.records import MAX_RECORDS, UnreadableRegister
 from tests.support.scenario.register_files import read
 
 MAX_RATIO = 12

@@ -19,10 +19,10 @@ from msgspec import structs
 
 from ipchain.foundation.trace import EffectShown, ItemsShown, LifeShown
 from ipchain.problems import Position, Source
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.dealing_law import find_rule
-from ipchain.rights.legal_effect import COUNTS_AS_RECORDAL
-from ipchain.rights.legal_profile import Confidence, Effect, Kind
+from ipchain.rights.legal_effects.dealing_law import find_rule
+from ipchain.rights.legal_effects.legal_effect import COUNTS_AS_RECORDAL
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.legal_profile import Confidence, Effect, Kind
 from ipchain.scenario.completing.assumption_names import find_kind_in_path
 from ipchain.scenario.completing.assumptions import apply_assumed_law
 from ipchain.scenario.data.assumed_law import Assumption, build_partial_profile

@@ -27,7 +27,7 @@ from statistics import median
 if __name__ == "__main__" and "--isolated" not in sys.argv:
     os.execvp("unshare", ["unshare", "-rnm", sys.executable, *sys.argv, "--isolated"])
 
-import ipchain.cli.node  # noqa: F401 - once, before the forks
+import ipchain.cli.offices.node  # noqa: F401 - once, before the forks
 from ipchain.cli.app import main as command
 from ipchain.identity.secret import Secret
 from ipchain.node.broker.plan import BrokerPlan

@@ -24,7 +24,7 @@ from ipchain.foundation.encoding import encode
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.interop.extract_check import find_contradiction
 from ipchain.rights.actions import Assign
-from ipchain.rights.entry_reader import parse_entry
+from ipchain.rights.records.entry_reader import parse_entry
 from ipchain.scenario.driver.random_faults import expand_random_faults
 from ipchain.scenario.loader import load, parse
 from ipchain.simulator.transports import build_worlds

@@ -14,11 +14,11 @@ from collections import Counter
 from datetime import date
 from pathlib import Path
 
-from ipchain.rights.law import build_office_law
-from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.rights.register_files.reading import read_register
-from ipchain.rights.register_files.records import Hints
-from ipchain.rights.register_files.statuses import parse_status
+from ipchain.register_files.reading import read_register
+from ipchain.register_files.records import Hints
+from ipchain.register_files.statuses import parse_status
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase, State
+from ipchain.rights.office_law.law import build_office_law
 from ipchain.scenario.data.offices import load_profile
 
 TODAY = date(2026, 12, 26)

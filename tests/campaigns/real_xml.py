@@ -13,9 +13,9 @@ from datetime import date
 from pathlib import Path
 from xml.etree import ElementTree as ET
 
-from ipchain.rights.law import build_office_law
-from ipchain.rights.register_files.reading import read_register
-from ipchain.rights.register_files.records import Hints
+from ipchain.register_files.reading import read_register
+from ipchain.register_files.records import Hints
+from ipchain.rights.office_law.law import build_office_law
 from ipchain.scenario.data.offices import load_profile
 
 

@@ -34,7 +34,7 @@ from typing import NamedTuple
 from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.control_client import connect
 from ipchain.node.keys import make_keys
-from ipchain.rights.clauses import EDITIONS
+from ipchain.rights.office_law.clauses import EDITIONS
 from ipchain.version import VERSION
 from tests.support.node.gateway_harness import BEARER, TOKEN, Endpoint, mark_named
 from tests.support.node.node_network import PATIENCE_S

@@ -15,7 +15,7 @@ from pathlib import Path
 from lxml import etree
 
 import ipchain
-from ipchain.rights.law import build_office_laws
+from ipchain.rights.office_law.law import build_office_laws
 from ipchain.scenario.files import list_shipped_cases, list_shipped_scenarios
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run

@@ -36,7 +36,7 @@ def list_findings(summary):
         yield summary.answer.register
 
 
-@mock.patch("ipchain.cli.printer._UNATTENDED_PROGRESS_DELAY_US", 10**12)  # progress lines depend on the load
+@mock.patch("ipchain.cli.running.printer._UNATTENDED_PROGRESS_DELAY_US", 10**12)  # progress lines depend on the load
 def find_differences(*arguments):
     """List what `--save failures` gets wrong about the run with these arguments."""
     with tempfile.TemporaryDirectory() as first, tempfile.TemporaryDirectory() as second:

@@ -7,9 +7,9 @@ There is one effect for each office with a territory, each of the two kinds that
 
 from collections import Counter
 
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import Confidence, Effect, Kind
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.legal_profile import Confidence, Effect, Kind
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.offices import list_offices_with_file
 

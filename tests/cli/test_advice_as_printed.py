@@ -160,9 +160,9 @@ def go_on_after_an_outage(operator, monkeypatch):
     operator.kills("gateway-AU")
     places = ("--consortium", CONSORTIUM, "--keys", f"{home('EM')}/keys", "--at-window", f"{home('EM')}/data")
     with monkeypatch.context() as patch:
-        patch.setattr("ipchain.cli.network.TIMEOUT_S", 0)
+        patch.setattr("ipchain.cli.offices.network.TIMEOUT_S", 0)
         for module in ("filing", "key_changes"):
-            patch.setattr(f"ipchain.cli.{module}.wait_until_set_or_gone", lambda *_: asyncio.sleep(0))
+            patch.setattr(f"ipchain.cli.offices.{module}.wait_until_set_or_gone", lambda *_: asyncio.sleep(0))
         filed = operator.files("meanwhile", code=3)
         pending = operator.types("node", "rotate", "EM", "event", *places, "--test-keys", code=3)
         status, _ = (operator.follows(one, "network status", code=1) for one in (filed, pending))

@@ -34,7 +34,7 @@ def test_examples_are_grouped_by_subject_within_the_width(width, tmp_path):
 def test_listing_examples_does_not_import_the_loader(tmp_path):
     program = "import sys; from ipchain.cli.app import main; main(['list', 'examples']); print(*sys.modules)"
     words = subprocess.check_output([sys.executable, "-c", program], cwd=tmp_path, env=environment(), text=True).split()
-    assert "ipchain.cli.example_lists" in words
+    assert "ipchain.cli.authoring.example_lists" in words
     assert "ipchain.scenario.loader" not in words
 
 

@@ -4,11 +4,11 @@ import json
 
 import pytest
 
-from ipchain.cli import filing
-from ipchain.cli.filing import parse_action
+from ipchain.cli.offices import filing
+from ipchain.cli.offices.filing import parse_action
 from ipchain.errors import UsageError
+from ipchain.register_files import st96
 from ipchain.rights.actions import Assign, Decide, License, Register, Renew
-from ipchain.rights.register_files import st96
 from tests.support.cli.commands import HEALTHY, ipchain, write
 from tests.support.wording.sentences import mentions, wording
 

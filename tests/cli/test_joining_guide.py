@@ -136,7 +136,7 @@ class Operator:
 def test_the_guide_grows_a_network_from_one_office_to_three(program, tmp_path, monkeypatch):
     require(program)
     monkeypatch.setenv(PREFERENCE_VARIABLE, program)
-    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.node.MODERATE_COST", MIN_COST)
     operator = Operator(tmp_path)
     with ReservedPort("127.0.0.1") as port:
         try:

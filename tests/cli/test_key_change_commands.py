@@ -50,8 +50,8 @@ def made_once(tmp_path_factory):
 
 @pytest.fixture
 def network(made_once, tmp_path, monkeypatch):
-    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
-    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.key_changes.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.node.MODERATE_COST", MIN_COST)
     return copytree(made_once, tmp_path / "here")
 
 

@@ -14,7 +14,7 @@ SECRET = "correct horse battery staple"
 
 @pytest.fixture(autouse=True)
 def at_the_least_cost(monkeypatch):
-    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.node.MODERATE_COST", MIN_COST)
 
 
 @pytest.fixture

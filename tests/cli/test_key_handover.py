@@ -1,6 +1,6 @@
 """What the command makes of the events that the office tells while a change of a key is on its way."""
 
-from ipchain.cli.key_changes import KeyChangeWatcher
+from ipchain.cli.offices.key_changes import KeyChangeWatcher
 from ipchain.foundation.trace import AdmissionRefused, EntryExecuted, KeyChanged
 from ipchain.node.control_messages import Happened, pack_event
 

@@ -42,7 +42,7 @@ MEMBERS_AT_END = ("AU", "EM", "JP", "KR")
 # The command itself, but at its first report of half the rights, it and its office get SIGKILL.
 KILLED_HALFWAY = """
 import os, signal, sys
-from ipchain.cli import node_import
+from ipchain.cli.offices import node_import
 from ipchain.cli.app import main
 office, half = int(sys.argv.pop()), int(sys.argv.pop())
 def kill_at_half(_, live_import):
@@ -201,7 +201,7 @@ async def count_entered_rights(data):
     ],
 )
 def test_the_guide_admits_imports_and_expels_under_load(protocol, mark_count, tmp_path, monkeypatch):
-    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.node.MODERATE_COST", MIN_COST)
     numbers = range(4_000_001, 4_000_001 + mark_count)
     rows = [f"{number},MARK {number},Owner {number % 37},registered,2020-03-02,2021-01-15,9" for number in numbers]
     header = "application number,mark,owner,status,filing date,registration date,classes"

@@ -249,8 +249,8 @@ def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch)
     monkeypatch.setattr("ipchain.node.local_network.offices._wait_until_all_connected", no_waiting)
     monkeypatch.setattr("ipchain.node.local_network.offices.process.start", one_that_ended)
     assert ipchain("network", "up", "small.ipchain.yaml", "--no-start", "--port", "8883", cwd=cwd).code == 0
-    monkeypatch.setattr("ipchain.cli.network.start_brokers", lambda _folder, state: state)
-    monkeypatch.setattr("ipchain.cli.network.measure_round_trip_us", lambda *_: 1)
+    monkeypatch.setattr("ipchain.cli.offices.network.start_brokers", lambda _folder, state: state)
+    monkeypatch.setattr("ipchain.cli.offices.network.measure_round_trip_us", lambda *_: 1)
     assert ipchain("network", "up", "--offices", cwd=cwd).code == 0
     store = cwd / "network/offices/RU/data"
     assert (store / DATABASE_FILE).exists()
@@ -447,7 +447,7 @@ def test_regions_have_to_fit_the_offices(cwd, regions, facts):
 @pytest.mark.slow
 def test_a_consortium_takes_its_renewed_form_and_never_goes_back(cwd, monkeypatch):
     """A file from before a key was replaced would let its thief sign again."""
-    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.key_changes.MODERATE_COST", MIN_COST)
     secret = Secret(b"correct horse battery staple")
     cards = [make_keys(cwd / office / "keys", "pacific", office, secret, MIN_COST) for office in ("AU", "EM", "RU")]
     members = {card.office: card.keys for card in cards}

@@ -4,7 +4,7 @@ import asyncio
 import os
 import signal
 
-from ipchain.cli.node_run import _StopOnSignal
+from ipchain.cli.offices.node_run import _StopOnSignal
 
 
 class Office:

@@ -88,8 +88,8 @@ def test_a_command_waits_for_as_long_as_the_office_is_starting(tmp_path, monkeyp
             presence.close()
         return is_present(data)
 
-    monkeypatch.setattr("ipchain.cli.running_office._GRACE_S", 0)
-    monkeypatch.setattr("ipchain.cli.running_office.is_present", end_start_at_fifth_attempt)
+    monkeypatch.setattr("ipchain.cli.offices.running_office._GRACE_S", 0)
+    monkeypatch.setattr("ipchain.cli.offices.running_office.is_present", end_start_at_fifth_attempt)
     if has_data:
         (tmp_path / "data").mkdir()
     with presence:

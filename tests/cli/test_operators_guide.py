@@ -83,8 +83,8 @@ def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another
 def test_the_guide_leads_to_a_connected_office_and_through_renewal_and_restore(tmp_path, start, monkeypatch):
     mosquitto = require("mosquitto")  # the guide's systemd unit starts it
     monkeypatch.delenv(PREFERENCE_VARIABLE, raising=False)
-    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
-    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.node.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.key_changes.MODERATE_COST", MIN_COST)
     keygen, make, up, first_start, _, status, renew, backup, restore, rotate, change = TYPED[3:14]
     with ReservedPort("127.0.0.1") as port:
 
@@ -168,8 +168,8 @@ def read_console_lines(heading):
 
 @pytest.mark.parametrize("protocol", ["raft", pytest.param("pbft", marks=pytest.mark.broad)])
 def test_the_guide_restores_a_network_that_has_lost_every_store(protocol, tmp_path, monkeypatch):
-    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
-    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.node.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.key_changes.MODERATE_COST", MIN_COST)
     offices = (*OFFICES, "JP") if protocol == "pbft" else OFFICES
     monkeypatch.setattr("tests.support.cli.guide_network.OFFICES", offices)
     keygen, _, up, first_start, _, _, _, backup = TYPED[3:11]
@@ -235,8 +235,8 @@ def test_the_guide_restores_a_network_that_has_lost_every_store(protocol, tmp_pa
 
 def test_the_guide_changes_a_key_in_the_consortium_file(tmp_path, monkeypatch):
     """`key_sequences` does the same between a stop and a start of real offices."""
-    monkeypatch.setattr("ipchain.cli.node.MODERATE_COST", MIN_COST)
-    monkeypatch.setattr("ipchain.cli.key_changes.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.node.MODERATE_COST", MIN_COST)
+    monkeypatch.setattr("ipchain.cli.offices.key_changes.MODERATE_COST", MIN_COST)
     keygen, make = TYPED[3:5]
     page = (ROOT / "docs" / "operate" / "keys.md").read_text(encoding="utf-8")
     _, add_earlier_change, rotate, renew = re.findall(r"^\$ ipchain (.*)$", page, re.MULTILINE)

@@ -12,7 +12,7 @@ from xml.etree import ElementTree as ET
 
 import pytest
 
-from ipchain.cli.play import run_and_save
+from ipchain.cli.running.play import run_and_save
 from ipchain.errors import ComputerError, InvariantViolation
 from ipchain.report.markdown import DIFFERENCES
 from ipchain.simulator.virtual.world import SimulatedWorld
@@ -521,7 +521,7 @@ def test_what_stops_a_later_run_does_not_lose_the_reports_of_earlier_ones(here, 
         played.append(words)
         return run_and_save(*words, **settings)
 
-    monkeypatch.setattr("ipchain.cli.play.run_and_save", second_fails)
+    monkeypatch.setattr("ipchain.cli.running.play.run_and_save", second_fails)
     said = ipchain(
         "run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "1", "--junit", "all.xml", "--json", cwd=here
     )

@@ -9,8 +9,8 @@ import sys
 import pytest
 
 import ipchain as package
-from ipchain.cli import run_options
 from ipchain.cli.app import VERBS
+from ipchain.cli.running import run_options
 from ipchain.cli.tool_inputs import ADVICE_FOLDERS, ARCHIVES, NEEDS_FILES
 from tests.support.cli.commands import HEALTHY, environment, ipchain, process, write
 from tests.support.requirements import require
@@ -259,7 +259,7 @@ NEEDED_BY_FEW_RUNS = {
     "ipchain.analysis.checkers.governance.rules_in_force",
     "ipchain.analysis.checkers.ledger.linearizability",
     "ipchain.office.adversary.forger",
-    "ipchain.rights.register_files.cells",
+    "ipchain.register_files.cells",
     "ipchain.simulator.comparisons",
     "tomllib",
 }

@@ -20,8 +20,8 @@ from ipchain.interop.packets import VERBS as LINK_VERBS
 from ipchain.office import certifier
 from ipchain.report.verification import CERTIFICATE_FIELD_NAMES, verify_certificate
 from ipchain.rights.actions import ALL_VERBS
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.legal_profile import Kind, collect_regions
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.legal_profile import Kind, collect_regions
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.loader import parse
 from tests.campaigns.damaged_certificates import (

@@ -5,8 +5,8 @@ from dataclasses import replace
 import pytest
 
 from ipchain.interop.status import IPAS, CommonStatus, MappingBasis, build_status_codes, find_label_conflicts
-from ipchain.rights.law import LIFE_CYCLE_TABLES
-from ipchain.rights.legal_profile import Confidence, Kind
+from ipchain.rights.office_law.law import LIFE_CYCLE_TABLES
+from ipchain.rights.office_law.legal_profile import Confidence, Kind
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.data.standards import load_standards
 

@@ -10,8 +10,9 @@ from ipchain.governance.motions import AdmitOffice, ExpelOffice
 from ipchain.interop import border
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.proofs import build_submission
-from ipchain.rights import crossing, judge
+from ipchain.rights import judge
 from ipchain.rights.actions import Freeze, Unfreeze
+from ipchain.rights.linked_ledgers import crossing
 from tests.support.interop.linked_ledgers import (
     CODES,
     EXPIRES_US,

@@ -20,8 +20,8 @@ from ipchain.interop.status import (
     compute_mapping_coverage,
     compute_status_kappa,
 )
-from ipchain.rights.law import LIFE_CYCLE_TABLES
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.law import LIFE_CYCLE_TABLES
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.data.offices import load_profile
 from ipchain.scenario.data.standards import load_standards
 

@@ -27,7 +27,7 @@ from ipchain.interop.layers import (
     get_layer,
 )
 from ipchain.office import mempool
-from ipchain.rights.reasons import REASONS as RIGHTS
+from ipchain.rights.office_law.reasons import REASONS as RIGHTS
 
 TECHNICAL, SEMANTIC, ORGANISATIONAL, LEGAL = Layer
 

@@ -6,8 +6,8 @@ import pytest
 
 from ipchain.interop.office_pairs import build_partner, group_pairs_by_law, measure_all_pairs
 from ipchain.interop.round_trip import measure_round_trip, sum_round_trips
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.standards import load_standards
 from tests.support.interop.specimens import build_specimens

@@ -13,10 +13,10 @@ from ipchain.interop.packets import SendPacket
 from ipchain.interop.proofs import build_submission
 from ipchain.ledger.merkle import MerkleLog
 from ipchain.rights import actions
-from ipchain.rights.law import build_office_laws
-from ipchain.rights.neighbours import SHAREABLE_GROUPS, Neighbours
-from ipchain.rights.record_items import LIST_TYPES, TITLE, FilingItem, decode_items, encode_items
-from ipchain.rights.right import Right
+from ipchain.rights.linked_ledgers.record_items import LIST_TYPES, TITLE, FilingItem, decode_items, encode_items
+from ipchain.rights.office_law.law import build_office_laws
+from ipchain.rights.records.neighbours import SHAREABLE_GROUPS, Neighbours
+from ipchain.rights.records.right import Right
 from tests.support.interop.linked_ledgers import (
     E1,
     E2,

@@ -21,13 +21,13 @@ from ipchain.interop.round_trip import (
     to_common,
 )
 from ipchain.interop.status import CommonStatus
-from ipchain.rights.law import LIFE_CYCLE_TABLES, build_office_law
-from ipchain.rights.legal_profile import Confidence, Fact, Kind, OppositionMode
-from ipchain.rights.licences import Licence
-from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import open_part
-from ipchain.rights.right import Right
-from ipchain.rights.title import ShareToken, Title, build_sole_title
+from ipchain.rights.life_cycles.lifecycle import State
+from ipchain.rights.office_law.law import LIFE_CYCLE_TABLES, build_office_law
+from ipchain.rights.office_law.legal_profile import Confidence, Fact, Kind, OppositionMode
+from ipchain.rights.records.licences import Licence
+from ipchain.rights.records.parts import open_part
+from ipchain.rights.records.right import Right
+from ipchain.rights.records.title import ShareToken, Title, build_sole_title
 from ipchain.rights.view import EntryAt
 from ipchain.scenario.data.offices import load_profile
 from ipchain.scenario.data.standards import load_standards

@@ -27,7 +27,7 @@ JP = Path("pbft/offices/JP")
 def command(tmp_path, monkeypatch, capsys):
     """Runs a command in an empty folder, and returns its exit code, output and error output."""
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr("ipchain.cli.running_office._GRACE_S", 0)
+    monkeypatch.setattr("ipchain.cli.offices.running_office._GRACE_S", 0)
     return lambda words: (main(words.split()), *capsys.readouterr())
 
 

@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 
-from ipchain.cli.filing import parse_action
+from ipchain.cli.offices.filing import parse_action
 from ipchain.node import peer_checks
 from ipchain.node.control_client import connect
 from ipchain.office.queries import RightQuery

@@ -8,7 +8,7 @@ import pytest
 from msgspec.structs import replace as changed
 
 from ipchain.cli.app import main
-from ipchain.cli.contents import _UNREADABLE_REASONS, _VERIFICATION_RESULTS
+from ipchain.cli.offices.contents import _UNREADABLE_REASONS, _VERIFICATION_RESULTS
 from ipchain.errors import UsageError
 from ipchain.foundation.encoding import encode
 from ipchain.identity.confidential import Opening
@@ -19,7 +19,7 @@ from ipchain.office.confidential_request import confidential_request, seal_confi
 from ipchain.office.disclosure import Disclosure
 from ipchain.office.queries import RightQuery
 from ipchain.office.state import encode_request
-from ipchain.rights.confidential_action import find_confidential_contents
+from ipchain.rights.records.confidential_action import find_confidential_contents
 from tests.support.node.key_fixtures import consortium_in
 from tests.support.node.node_network import mark, open_network, until
 from tests.support.wording.sentences import mentions

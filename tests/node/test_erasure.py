@@ -24,7 +24,7 @@ from ipchain.office.queries import ContentsQuery
 from ipchain.office.recovery.diagnosis import StoreRefused
 from ipchain.office.recovery.record_kinds import StoredRecord
 from ipchain.rights.actions import Deposit
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
 from tests.support.node.searching import having
 from tests.support.node.storage_cases import IDENTITY, LIMITS

@@ -163,7 +163,7 @@ def test_a_change_whose_epoch_does_not_begin_is_no_success(four, monkeypatch, ca
     words = "node rotate EM consensus --consortium consortium.yaml --keys keys/EM --recovery keys/EM --test-keys"
     assert typed(four, *words.split()).returncode == 0
 
-    monkeypatch.setattr("ipchain.cli.running_office.TIMEOUT_S", 2)
+    monkeypatch.setattr("ipchain.cli.offices.running_office.TIMEOUT_S", 2)
     with ThreadPoolExecutor(1) as pool:
         pool.submit(stop_blocks)
         assert main(["node", "enter", "EM-consensus-change.yaml", "--at-window", str(four.data("AU"))]) == 3

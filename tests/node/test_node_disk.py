@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from ipchain.cli import node_run as command
+from ipchain.cli.offices import node_run as command
 from ipchain.node.control_client import OfficeGone, RequestRefused
 from ipchain.node.storage.errors import StorageFull, StorageStopped
 from ipchain.node.storage.store import Store

@@ -12,7 +12,8 @@ pytestmark = pytest.mark.slow
 
 PROGRAM = """\
 import asyncio, sys, threading, warnings
-from ipchain.cli import app, node_run
+from ipchain.cli import app
+from ipchain.cli.offices import node_run
 
 class Undeletable:
     def __del__(self):

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from ipchain.cli.app import main
-from ipchain.cli.node_run import FAILPOINT_VARIABLE
+from ipchain.cli.offices.node_run import FAILPOINT_VARIABLE
 from ipchain.node.failpoints import FAILPOINT_NAMES, Failpoint
 from ipchain.node.first_store import create_first_store
 from ipchain.node.instances import InstanceNumbers
@@ -25,7 +25,7 @@ def network(tmp_path_factory):
 @pytest.fixture(autouse=True)
 def core_files_stay_as_they_are(monkeypatch):
     """Keep the node's limit on core files out of the test process."""
-    monkeypatch.setattr("ipchain.cli.node_run.resource.setrlimit", lambda *_: None)
+    monkeypatch.setattr("ipchain.cli.offices.node_run.resource.setrlimit", lambda *_: None)
 
 
 def words_for(network, data, **changed):

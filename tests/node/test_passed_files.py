@@ -2,8 +2,8 @@
 
 import pytest
 
-from ipchain.cli.contents import _read_text_file
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.offices.contents import _read_text_file
 from ipchain.errors import UsageError
 from ipchain.identity.purposes import KeyRole
 from ipchain.identity.secret import Secret

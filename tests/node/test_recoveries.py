@@ -7,7 +7,7 @@ from unittest.mock import patch
 
 import pytest
 
-from ipchain.cli.filing import parse_action
+from ipchain.cli.offices.filing import parse_action
 from ipchain.foundation.names import DAY
 from ipchain.node.control_client import connect
 from ipchain.node.status_page import describe_health_problem

@@ -6,9 +6,9 @@ from datetime import UTC, datetime
 
 import pytest
 
-from ipchain.cli import key_changes
 from ipchain.cli.app import main
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.offices import key_changes
 from ipchain.errors import ComputerError
 from ipchain.identity.key_changes import RotateKey, SignedKeyChange, sign_key_change
 from ipchain.identity.purposes import KeyRole

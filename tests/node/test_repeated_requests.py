@@ -9,7 +9,7 @@ from ipchain.cli.app import main
 from ipchain.office.confidential_request import confidential_request, deposit_request
 from ipchain.office.messages import ReadBarrier
 from ipchain.rights.actions import Deposit, Erase
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 from tests.support.node.node_network import mark, open_network
 
 pytestmark = [pytest.mark.slow, pytest.mark.asyncio]

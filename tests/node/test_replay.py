@@ -69,7 +69,7 @@ def test_every_recorded_life_is_lived_again_effect_by_effect(model, tmp_path, mo
     said = capfd.readouterr().out
     assert "SetTimer(timer='office:relay'" in said
     assert "has changed since" not in said
-    monkeypatch.setattr("ipchain.cli.replay.code_sha256", lambda: "other")
+    monkeypatch.setattr("ipchain.cli.offices.replay.code_sha256", lambda: "other")
     assert main(["replay", str(tmp_path / "lives")]) == 1
     assert "has changed since" in capfd.readouterr().out
 

@@ -7,7 +7,7 @@ from unittest.mock import patch
 
 import pytest
 
-from ipchain.cli.consortium import recover
+from ipchain.cli.offices.consortium import recover
 from ipchain.consensus.catalogue import MODELS
 from ipchain.errors import UsageError
 from ipchain.governance.motions import Ballot, ExpelOffice, Motion

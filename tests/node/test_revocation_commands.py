@@ -5,7 +5,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from ipchain.cli.key_changes import KeyChangeWatcher, _submit, _wait_for_outcome
+from ipchain.cli.offices.key_changes import KeyChangeWatcher, _submit, _wait_for_outcome
 from ipchain.errors import UsageError
 from ipchain.identity.key_changes import KeyRevocation
 from ipchain.identity.key_history import REASONS

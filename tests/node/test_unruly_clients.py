@@ -36,7 +36,7 @@ from ipchain.node.storage.errors import RecordDamaged
 from ipchain.office.confidential_request import deposit_request
 from ipchain.office.queries import ContentsQuery
 from ipchain.rights.actions import Deposit, Erase
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 from tests.support.node.forked_command import Forked
 from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
 from tests.support.requirements import needs_linux

@@ -14,8 +14,8 @@ from ipchain.office.obligations import format_answer_reference, list_owed_answer
 from ipchain.office.office import REVIEW_TIMER
 from ipchain.office.relay import MAX_RELAYED_ENTRIES, RELAY_TIMER
 from ipchain.rights.actions import Answer, decode_action
+from ipchain.rights.records.ruling import Refused
 from ipchain.rights.register import Registers
-from ipchain.rights.ruling import Refused
 from tests.support.office.office_harness import (
     DAY,
     OFFICES,
@@ -279,7 +279,7 @@ def test_an_acceptance_that_the_law_has_come_to_forbid_is_followed_by_a_refusal(
     harness = OfficeHarness(me=B)
     (timer,) = of_kind(extend_to_b(harness), SetTimer)
     acceptance = submitted(harness.office.timeout(90, timer.timer))
-    for module in ("filing", "replica.designation_queries"):
+    for module in ("prosecution.filing", "replica.designation_queries"):
         monkeypatch.setattr(f"ipchain.rights.{module}.obstacle", lambda *_: Refused("route-closed"))
     (timer,) = of_kind(harness.decide(batch(acceptance)), SetTimer)
     refusal = submitted(harness.office.timeout(95, timer.timer))

@@ -12,7 +12,7 @@ from ipchain.identity.key_changes import to_signed_change
 from ipchain.identity.key_history import KeyRenewal
 from ipchain.identity.purposes import KeyRole
 from ipchain.node.keys.changes import state_members
-from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from tests.support.office import office_harness
 from tests.support.office.key_harness import KeyHarness, observed, revocation, rotation
 from tests.support.office.office_harness import DAY, OFFICES, A, B, C, filing, of_kind, read_law

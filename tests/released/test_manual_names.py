@@ -59,4 +59,4 @@ def test_the_names_of_the_real_manual_can_be_pinned():
 
     assert {"ipchain:run", "ipchain:Result.metrics", "ipchain.rights.actions:License.territory"} <= names.keys()
     assert "ipchain.analysis.checkers.verdict:Finding.NOT_TESTED" in names
-    assert "ipchain.rights.licences:Licence" not in names
+    assert "ipchain.rights.records.licences:Licence" not in names

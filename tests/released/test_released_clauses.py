@@ -5,7 +5,7 @@ from contextlib import contextmanager
 import pytest
 from msgspec.structs import force_setattr
 
-from ipchain.rights import clauses
+from ipchain.rights.office_law import clauses
 from tests.support.released.releases import LAWS
 from tests.support.released.stored_ledgers import find_divergences
 

@@ -17,7 +17,7 @@ from ipchain.node.keys.cards import CARD_FILE
 from ipchain.node.storage.offline_reader import read_stored_records
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 from ipchain.office.messages import BlockRecord
-from ipchain.rights.clauses import NEW_OFFICES
+from ipchain.rights.office_law.clauses import NEW_OFFICES
 from ipchain.scenario.data.law_editions import NEWEST_EDITION
 from tests.support.released.releases import LAWS, NEWEST
 from tests.support.released.samples import (
@@ -42,7 +42,7 @@ NETWORKS_BY_TIER = [
 @contextmanager
 def network(model, offices=OFFICES):
     """Run offices on their stored folders, or on new ones. They are forked, which saves their imports."""
-    import ipchain.cli.node  # noqa: F401
+    import ipchain.cli.offices.node  # noqa: F401
 
     async def started():
         for office in offices:

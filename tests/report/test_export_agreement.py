@@ -10,10 +10,10 @@ import pytest
 import ipchain
 from ipchain.api.export import table
 from ipchain.cli.app import main
-from ipchain.rights.law import build_office_law
-from ipchain.rights.register_files.reading import read_register
-from ipchain.rights.register_files.records import Hints
-from ipchain.rights.register_files.st96 import export_st96
+from ipchain.register_files.reading import read_register
+from ipchain.register_files.records import Hints
+from ipchain.register_files.st96 import export_st96
+from ipchain.rights.office_law.law import build_office_law
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.offices import load_profile
 from ipchain.simulator.facts.run_facts import RunFacts

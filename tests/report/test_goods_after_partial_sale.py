@@ -4,8 +4,8 @@ import pytest
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.rights import certificates
-from ipchain.rights.entry_reader import parse_entry
+from ipchain.rights.evidence import certificates
+from ipchain.rights.records.entry_reader import parse_entry
 from ipchain.simulator.certificates import export_certificates
 from tests.support.interop import two_ledgers
 

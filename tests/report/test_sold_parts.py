@@ -20,7 +20,7 @@ from ipchain.report.answers.on_owner import answer_owner
 from ipchain.report.answers.on_status import answer_status
 from ipchain.report.captions import caption_finished_step
 from ipchain.report.data.tracks import TrackBuilder, find_change_at
-from ipchain.rights.reasons import REASONS
+from ipchain.rights.office_law.reasons import REASONS
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.sentence import iter_clauses
 from ipchain.simulator.facts.run_facts import RunFacts

@@ -12,7 +12,7 @@ WRITERS = (
     "ipchain.foundation.plugins.child_transcript",  # appends to files that it has just created
     "ipchain.report.folder",  # whole result folders
     "ipchain.node",  # stores, keys and a network's own folder
-    "ipchain.cli.backups",
+    "ipchain.cli.offices.backups",
     "ipchain.tools.gateway.tokens",  # a lock file in the office's own folder
     "ipchain.simulator.live.processes",  # a temporary folder
     "ipchain.tools.archive.reading",  # a temporary folder

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from ipchain.rights.clauses import EDITIONS
+from ipchain.rights.office_law.clauses import EDITIONS
 from tests.support.paths import ROOT
 from tests.support.repository.documents import FENCE
 

@@ -8,7 +8,7 @@ from ipchain.analysis.checkers.cross_ledger.one_title import TITLE_CONDITION_BY_
 from ipchain.analysis.checkers.second_reading.dealing_refusals import Disposal
 from ipchain.analysis.checkers.second_reading.lifecycle import TRANSITIONS_BY_VERB
 from ipchain.analysis.checkers.second_reading.periods import VERBS_ENDING_CLASSES
-from ipchain.cli.filing import parse_action
+from ipchain.cli.offices.filing import parse_action
 from ipchain.errors import UsageError
 from ipchain.rights.actions import ALL_VERBS, VERB_OF, VERBS
 from ipchain.rights.acts import ACTS, get_act_kind, list_verbs_where

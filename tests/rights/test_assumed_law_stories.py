@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.rights.legal_effect import COUNTS_AS_RECORDAL
+from ipchain.rights.legal_effects.legal_effect import COUNTS_AS_RECORDAL
 from ipchain.rights.replica import dealing_queries
 from ipchain.scenario.data import assumed_law
 from ipchain.scenario.data.assumed_law import Assumption

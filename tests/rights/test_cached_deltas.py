@@ -2,8 +2,8 @@
 
 import tracemalloc
 
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.neighbours import Neighbours
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.records.neighbours import Neighbours
 from ipchain.rights.register import Registers
 from ipchain.scenario.data.law_editions import load_profiles_under
 from tests.support.rights.rights_harness import RightsHarness, sale

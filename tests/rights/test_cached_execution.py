@@ -7,10 +7,10 @@ from msgspec.structs import replace
 
 import ipchain
 from ipchain.office.office import Office
-from ipchain.rights.cached_execution import CachingExecutor
+from ipchain.rights.linked_ledgers.shared_record import SharedRecord
+from ipchain.rights.replica.cached_execution import CachingExecutor
 from ipchain.rights.replica.executor import Executor
 from ipchain.rights.replica.store import RegisterStore
-from ipchain.rights.shared_record import SharedRecord
 
 pytestmark = pytest.mark.slow
 

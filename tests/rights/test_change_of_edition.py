@@ -27,8 +27,8 @@ from ipchain.rights.actions import (
     attach_identity,
     encode_action,
 )
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.legal_profile import Effect
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.legal_profile import Effect
 from ipchain.scenario.data.law_editions import load_profiles_under
 from tests.support.rights.periods_harness import transformation
 from tests.support.rights.rights_harness import DAY, RightsHarness, filing, sale

@@ -3,7 +3,7 @@
 import pytest
 
 import ipchain
-from ipchain.rights import dealing, interests
+from ipchain.rights.dealings import dealing, interests
 from tests.support.rights.office_stories import (
     answer_of,
     at_end,

@@ -7,10 +7,10 @@ from ipchain.analysis.checkers.second_reading.deposits import JUDGED_REASONS
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.trace import ContentsTried, RegisterShown, StepDecided
 from ipchain.office import disclosure
-from ipchain.rights import deposits
-from ipchain.rights.items import Deposited
+from ipchain.rights.evidence import deposits
+from ipchain.rights.records.items import Deposited
+from ipchain.rights.records.ruling import AcceptedWithoutRight, Refused
 from ipchain.rights.replica import executor
-from ipchain.rights.ruling import AcceptedWithoutRight, Refused
 from ipchain.scenario.describing.writer import dump_resolved_yaml, select_source_to_store
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run

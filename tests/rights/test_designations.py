@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.rights.law import KindLaw
+from ipchain.rights.office_law.law import KindLaw
 from tests.support.rights.office_stories import (
     answer_of,
     at_end,

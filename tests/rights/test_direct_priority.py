@@ -6,7 +6,7 @@ import pytest
 
 import ipchain
 from ipchain.problems import ScenarioError
-from ipchain.rights import routes
+from ipchain.rights.prosecution import routes
 from ipchain.scenario.loader import parse
 from ipchain.simulator import runner
 from tests.support.answers.legal_properties import falsehoods_in

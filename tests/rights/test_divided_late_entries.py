@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.rights.family import walk_family
+from ipchain.rights.records.family import walk_family
 from ipchain.scenario.standalone_registers import StandaloneRegisters
 from tests.support.rights.divided_stories import Story, step
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.family import walk_family
-from ipchain.rights.recorded_dealings import build_requested_licence
+from ipchain.rights.legal_effects.recorded_dealings import build_requested_licence
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.records.family import walk_family
 from ipchain.scenario.data.law_editions import load_profiles_under
 from tests.support.rights.divided_stories import (
     HEAD,

@@ -2,8 +2,8 @@
 
 import pytest
 
-from ipchain.rights.family import walk_family
-from ipchain.rights.holdings import list_holdings
+from ipchain.rights.records.family import walk_family
+from ipchain.rights.records.holdings import list_holdings
 from tests.support.rights.divided_stories import HEAD, MODES, OWN_REGISTERS, TWO_CLASSES, Story, sell, step
 
 pytestmark = pytest.mark.slow

@@ -2,8 +2,8 @@
 
 import pytest
 
-from ipchain.rights.lifecycle import State
-from ipchain.rights.split_by_offices import find_basic_right
+from ipchain.rights.dealings.split_by_offices import find_basic_right
+from ipchain.rights.life_cycles.lifecycle import State
 from tests.support.rights.divided_stories import HEAD, Story, name, step
 
 pytestmark = pytest.mark.slow

@@ -8,10 +8,11 @@ from msgspec.structs import replace
 
 import ipchain
 from ipchain.foundation.trace import EffectShown, EntryExecuted
-from ipchain.rights import chain_of_title, dealing, interests
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.legal_effect import NO_LIMIT
-from ipchain.rights.licences import Licence, clip_sublicences
+from ipchain.rights.dealings import dealing, interests
+from ipchain.rights.legal_effects import chain_of_title
+from ipchain.rights.legal_effects.legal_effect import NO_LIMIT
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.records.licences import Licence, clip_sublicences
 from tests.support.wording.sentences import as_sentence, pattern, wording
 
 pytestmark = pytest.mark.slow

@@ -3,7 +3,7 @@
 import pytest
 
 import ipchain
-from ipchain.rights import duties
+from ipchain.rights.maintenance import duties
 from tests.support.mutants.mutant import edited
 
 pytestmark = pytest.mark.slow

@@ -5,11 +5,13 @@ from datetime import date, timedelta
 import pytest
 from msgspec.structs import replace
 
-from ipchain.cli import node_import
+from ipchain.cli.offices import node_import
 from ipchain.errors import EncodingError
 from ipchain.foundation.encoding import encode
+from ipchain.register_files import st96, xml_records
+from ipchain.register_files.reading import read_register
+from ipchain.register_files.records import Hints
 from ipchain.report import verification
-from ipchain.rights import importing
 from ipchain.rights.actions import (
     Challenge,
     Grant,
@@ -22,12 +24,10 @@ from ipchain.rights.actions import (
     encode_action,
     request_bytes,
 )
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.law import build_office_laws
-from ipchain.rights.register_files import st96, xml_records
-from ipchain.rights.register_files.reading import read_register
-from ipchain.rights.register_files.records import Hints
-from ipchain.rights.status import find_status
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.law import build_office_laws
+from ipchain.rights.prosecution import importing
+from ipchain.rights.records.status import find_status
 from ipchain.scenario.completing import holdings, imported_names
 from ipchain.scenario.data.law_editions import load_profiles_under
 from tests.campaigns.export_import import simulate

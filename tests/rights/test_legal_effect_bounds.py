@@ -6,10 +6,10 @@ from functools import cache
 import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.rights import legal_effect, recorded_dealings
-from ipchain.rights.dealing_law import Rule
-from ipchain.rights.legal_effect import EndOfEffect, RecordalRoute
-from ipchain.rights.legal_profile import Effect
+from ipchain.rights.legal_effects import legal_effect, recorded_dealings
+from ipchain.rights.legal_effects.dealing_law import Rule
+from ipchain.rights.legal_effects.legal_effect import EndOfEffect, RecordalRoute
+from ipchain.rights.office_law.legal_profile import Effect
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
 

@@ -4,9 +4,10 @@ import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.trace import StepDecided
-from ipchain.rights import interests, parts
-from ipchain.rights.law import KindLaw
-from ipchain.rights.ranking import RankingLaw
+from ipchain.rights.dealings import interests
+from ipchain.rights.legal_effects.ranking import RankingLaw
+from ipchain.rights.office_law.law import KindLaw
+from ipchain.rights.records import parts
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
 from tests.support.mutants.mutant import edited

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.rights import across_divisions
+from ipchain.rights.dealings import across_divisions
 from tests.campaigns.owner_tables import find_differences
 from tests.support.rights.owner_stories import FAMILIES, MODES
 

@@ -4,7 +4,7 @@ import pytest
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.rights import priority
+from ipchain.rights.prosecution import priority
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
 from tests.support.rights.office_stories import (

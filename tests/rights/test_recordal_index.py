@@ -8,9 +8,9 @@ from msgspec.structs import replace
 from ipchain.analysis.checkers.second_reading.licences import GrantedLicence
 from ipchain.analysis.checkers.second_reading.record import RightState
 from ipchain.rights.actions import License
-from ipchain.rights.contract_terms import Recordal
-from ipchain.rights.licences import Licence
-from ipchain.rights.recordal_index import RecordalIndexCache
+from ipchain.rights.records.contract_terms import Recordal
+from ipchain.rights.records.licences import Licence
+from ipchain.rights.records.recordal_index import RecordalIndexCache
 
 
 def test_the_index_has_the_recordals_of_the_right_that_it_was_last_given():

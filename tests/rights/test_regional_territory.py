@@ -6,8 +6,8 @@ from msgspec.structs import replace
 import ipchain
 from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
 from ipchain.foundation.trace import EffectShown
-from ipchain.rights import dealing, regional_territory
-from ipchain.rights.legal_profile import collect_regions
+from ipchain.rights.dealings import dealing, regional_territory
+from ipchain.rights.office_law.legal_profile import collect_regions
 from ipchain.scenario.loader import parse
 from tests.support.rights.office_stories import (
     answer_of,

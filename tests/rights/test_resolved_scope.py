@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 import ipchain
-from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from ipchain.rights.calendar import (
+from ipchain.rights.office_law.calendar import (
     LAST_DAY,
     add_term,
     compute_latest_legal_date,
@@ -13,7 +13,7 @@ from ipchain.rights.calendar import (
     is_term,
     spans_overlap,
 )
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 
 
 def test_a_month_after_the_last_of_january_is_the_last_of_february():

@@ -5,8 +5,9 @@ import pytest
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.analysis.metrics.coexisting_marks import find_coexisting_marks
 from ipchain.foundation.trace import EntryExecuted
-from ipchain.rights import challenges, dealing
-from ipchain.rights.lifecycle import Event
+from ipchain.rights.dealings import dealing
+from ipchain.rights.life_cycles.lifecycle import Event
+from ipchain.rights.prosecution import challenges
 from ipchain.scenario.loader import parse
 from tests.support.rights.rights_stories import act, decided, filed, holds, named, played, text_of
 

@@ -9,7 +9,7 @@ from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.confidential_request import confidential_request, seal_confidential_request
 from ipchain.office.state import decode_request, encode_request
 from ipchain.rights.actions import Register, Renew, decode_action, encode_action
-from ipchain.rights.confidential_action import ConfidentialAction, find_confidential_contents
+from ipchain.rights.records.confidential_action import ConfidentialAction, find_confidential_contents
 from tests.support.rights.rights_harness import RightsHarness
 
 FILING = Register("mark", "trade-mark", "aurora", "", (9,), (), "", (), "")

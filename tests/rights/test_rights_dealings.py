@@ -6,7 +6,7 @@ from fractions import Fraction
 import pytest
 
 from ipchain.rights.actions import Correct, Extend, Freeze, Renew, Surrender, Unfreeze
-from ipchain.rights.legal_profile import Kind, OppositionMode, Term
+from ipchain.rights.office_law.legal_profile import Kind, OppositionMode, Term
 from tests.support.rights.rights_harness import THREE, RightsHarness, filing, licence, profile, sale
 
 PRE, POST, NONE = OppositionMode.PRE, OppositionMode.POST, OppositionMode.NONE

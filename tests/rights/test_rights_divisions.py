@@ -3,7 +3,7 @@
 import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.rights.replica import judging
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.rights.rights_stories import act, decided, filed, named, played

@@ -3,9 +3,9 @@
 import re
 
 from ipchain.rights.actions import VERBS
-from ipchain.rights.law import LIFE_CYCLE_TABLES
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.lifecycle import Event, State, build_dealing_rows
+from ipchain.rights.life_cycles.lifecycle import Event, State, build_dealing_rows
+from ipchain.rights.office_law.law import LIFE_CYCLE_TABLES
+from ipchain.rights.office_law.legal_profile import Kind
 from tests.support.paths import ROOT
 
 PAGE = ROOT / "docs/reference/acts.md"

@@ -11,7 +11,7 @@ from ipchain.foundation.trace import DutyShown, RegisterShown
 from ipchain.problems import InvalidValue
 from ipchain.report.register_tables import build_duties_table
 from ipchain.rights.actions import RoyaltyTerms
-from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.scenario.completing.requirements import describe_requirement
 from ipchain.scenario.completing.run_names import build_display_names
 from ipchain.scenario.data.law_editions import load_profiles_under

@@ -8,10 +8,10 @@ from datetime import date
 import pytest
 
 import ipchain
-from ipchain.rights import clauses
-from ipchain.rights.calendar import add_term, day_before, find_earliest_start
-from ipchain.rights.legal_profile import Term
-from ipchain.rights.reasons import CLAUSE_BY_REASON
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.calendar import add_term, day_before, find_earliest_start
+from ipchain.rights.office_law.legal_profile import Term
+from ipchain.rights.office_law.reasons import CLAUSE_BY_REASON
 from ipchain.sentences.catalogue import LANGUAGES, find_template
 from tests.support.rights.office_stories import PATENT, claiming, law_without, text_of
 from tests.support.rights.rights_stories import act, filed

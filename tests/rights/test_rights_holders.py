@@ -12,16 +12,17 @@ from msgspec.structs import replace
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
-from ipchain.cli.filing import parse_action
-from ipchain.cli.showing import _describe_right
+from ipchain.cli.offices.filing import parse_action
+from ipchain.cli.offices.showing import _describe_right
 from ipchain.errors import UsageError
 from ipchain.foundation.encoding import encode
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.node.control_messages import RightTold
 from ipchain.report.verification import verify_certificate
-from ipchain.rights import corrected_dealings, name_changes, owner_correction
 from ipchain.rights.actions import Correct, Holding, Import, Record, encode_action, request_bytes
-from ipchain.rights.packed_store import pack_right, unpack_right
+from ipchain.rights.corrections import name_changes, owner_correction
+from ipchain.rights.legal_effects import corrected_dealings
+from ipchain.rights.replica.packed_store import pack_right, unpack_right
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
 from ipchain.tools.gateway import answers as gateway_answers

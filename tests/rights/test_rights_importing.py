@@ -6,10 +6,10 @@ import pytest
 from msgspec.structs import replace
 
 from ipchain.rights.actions import Decide, HeldLicence, Holding, Import, Oppose, Renew, Surrender
-from ipchain.rights.importing import get_import_table
-from ipchain.rights.law import LIFE_CYCLE_TABLES
-from ipchain.rights.legal_profile import Kind, OppositionMode
-from ipchain.rights.lifecycle import PHASE, Phase
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase
+from ipchain.rights.office_law.law import LIFE_CYCLE_TABLES
+from ipchain.rights.office_law.legal_profile import Kind, OppositionMode
+from ipchain.rights.prosecution.importing import get_import_table
 from tests.support.rights.rights_harness import DAY, RightsHarness, filing, licence, profile, sale
 
 

@@ -4,7 +4,7 @@ import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.report.answers.items import list_item_remarks
-from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.rights.rights_stories import act, decided, filed, holds, named, played
 

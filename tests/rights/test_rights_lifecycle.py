@@ -22,9 +22,7 @@ from ipchain.rights.actions import (
     Unfreeze,
     Use,
 )
-from ipchain.rights.law import LIFE_CYCLE_TABLES
-from ipchain.rights.legal_profile import Confidence, Fact, Kind, OppositionMode, Term
-from ipchain.rights.lifecycle import (
+from ipchain.rights.life_cycles.lifecycle import (
     CATEGORIES,
     DATE_DRIVEN_EVENTS,
     PHASE,
@@ -35,6 +33,8 @@ from ipchain.rights.lifecycle import (
     State,
     TransitionRow,
 )
+from ipchain.rights.office_law.law import LIFE_CYCLE_TABLES
+from ipchain.rights.office_law.legal_profile import Confidence, Fact, Kind, OppositionMode, Term
 from tests.support.rights.rights_harness import RightsHarness, filing, licence, profile, refusal, sale
 
 CASES = tuple(product((Kind.TRADE_MARK, Kind.PATENT, Kind.DESIGN), OppositionMode))

@@ -9,10 +9,13 @@ from ipchain.analysis.checkers.second_reading.due_dates import DueDatesGuarantee
 from ipchain.analysis.checkers.second_reading.lifecycle import LifeCycleGuarantee
 from ipchain.foundation.random_streams import RandomStream
 from ipchain.office.trace_events import build_entry_event
-from ipchain.rights import law, packed_store, right, routes
 from ipchain.rights.actions import Answer, Decide, Extend, HandOver, Surrender
-from ipchain.rights.calendar import add_term
-from ipchain.rights.legal_profile import DatedBy, Term
+from ipchain.rights.office_law import law
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.legal_profile import DatedBy, Term
+from ipchain.rights.prosecution import routes
+from ipchain.rights.records import right
+from ipchain.rights.replica import packed_store
 from ipchain.rights.replica.rule_queries import RuleQueries
 from tests.support.rights.period_refusals import (
     OPPOSITION,

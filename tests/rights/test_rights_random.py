@@ -2,11 +2,12 @@
 
 import pytest
 
-from ipchain.rights import dealing, parts
-from ipchain.rights import packed_store as shelf
-from ipchain.rights.law import LIFE_CYCLE_TABLES
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.dealings import dealing
+from ipchain.rights.office_law.law import LIFE_CYCLE_TABLES
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.records import parts
 from ipchain.rights.register import Registers
+from ipchain.rights.replica import packed_store as shelf
 from ipchain.rights.replica.rule_queries import RuleQueries
 from tests.support.rights.drawn_entries import FIRST_VERBS, KINDS, OFFICES, play
 

@@ -23,8 +23,8 @@ from ipchain.rights.actions import (
     Unfreeze,
     encode_action,
 )
-from ipchain.rights.legal_profile import Kind, OppositionMode, Term
-from ipchain.rights.reasons import LINK_REASONS, REASONS
+from ipchain.rights.office_law.legal_profile import Kind, OppositionMode, Term
+from ipchain.rights.office_law.reasons import LINK_REASONS, REASONS
 from tests.support.rights.deposit_steps import STEPS as OF_DEPOSITS
 from tests.support.rights.duty_refusals import REASONS as OF_DUTIES
 from tests.support.rights.period_refusals import REASONS as OF_PERIODS

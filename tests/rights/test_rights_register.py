@@ -9,8 +9,8 @@ from ipchain.ledger.block import Batch, Block
 from ipchain.ledger.chain import Chain, StateMachine, replay
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.rights.actions import Decide, Extend, Freeze, Oppose, Renew, Surrender
-from ipchain.rights.legal_profile import Effect, Kind, OppositionMode, Term
-from ipchain.rights.receipt import Receipt
+from ipchain.rights.office_law.legal_profile import Effect, Kind, OppositionMode, Term
+from ipchain.rights.records.receipt import Receipt
 from ipchain.rights.register import Registers
 from tests.support.rights.rights_harness import DAY, THREE, RightsHarness, filing, licence, profile, refusal, sale
 

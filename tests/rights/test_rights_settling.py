@@ -5,9 +5,9 @@ from datetime import date, timedelta
 import pytest
 
 from ipchain.rights.actions import Decide, Oppose, Renew, Surrender
-from ipchain.rights.legal_profile import OppositionMode
-from ipchain.rights.lifecycle import State
-from ipchain.rights.settling import find_first_protected_day, find_opposition_phase, find_settlement_date
+from ipchain.rights.life_cycles.lifecycle import State
+from ipchain.rights.office_law.legal_profile import OppositionMode
+from ipchain.rights.records.settling import find_first_protected_day, find_opposition_phase, find_settlement_date
 from tests.support.rights.rights_harness import DAY, RightsHarness, profile
 
 PRE, POST, NONE = OppositionMode.PRE, OppositionMode.POST, OppositionMode.NONE

@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ipchain.errors import InvariantViolation
-from ipchain.rights.title import ShareToken, Title, build_sole_title, transfer_share
+from ipchain.rights.records.title import ShareToken, Title, build_sole_title, transfer_share
 
 HALF = Fraction(1, 2)
 

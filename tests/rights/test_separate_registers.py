@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.rights import own_register, unrecorded_contracts
+from ipchain.rights.separate_registers import own_register, unrecorded_contracts
 from tests.campaigns.separate_registers import FAMILIES, find_differences
 
 pytestmark = pytest.mark.slow

@@ -11,13 +11,13 @@ from msgspec.structs import replace
 import ipchain
 from ipchain.api.export import export, table
 from ipchain.cli.app import main
+from ipchain.register_files import st96
+from ipchain.register_files.reading import read_register
+from ipchain.register_files.records import Hints
+from ipchain.register_files.st96 import export_st96
 from ipchain.rights.actions import Challenge, Decide, Holding, Import, Oppose, Particulars, Pledge, encode_action
-from ipchain.rights.extracts import list_extracts
-from ipchain.rights.law import build_office_law, build_office_laws
-from ipchain.rights.register_files import st96
-from ipchain.rights.register_files.reading import read_register
-from ipchain.rights.register_files.records import Hints
-from ipchain.rights.register_files.st96 import export_st96
+from ipchain.rights.legal_effects.extracts import list_extracts
+from ipchain.rights.office_law.law import build_office_law, build_office_laws
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.rights.periods_harness import POST, consortium
 from tests.support.rights.rights_harness import RightsHarness, filing, licence, profile

@@ -5,11 +5,17 @@ from datetime import date
 
 import pytest
 
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.law import build_office_law
-from ipchain.rights.legal_profile import Kind, Term
-from ipchain.rights.lifecycle import Event, State
-from ipchain.rights.parts import RegisterPart, apply_event, complete_imported_part, get_protected_state, open_part
+from ipchain.rights.life_cycles.lifecycle import Event, State
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.office_law.legal_profile import Kind, Term
+from ipchain.rights.records.parts import (
+    RegisterPart,
+    apply_event,
+    complete_imported_part,
+    get_protected_state,
+    open_part,
+)
 from ipchain.scenario.data.law_editions import InvalidLaw, load_profiles_under
 
 DAY = date.fromisoformat

@@ -3,8 +3,8 @@
 import pytest
 
 import ipchain
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.routes import DEFAULT_ROUTE_BY_KIND, find_membership
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.prosecution.routes import DEFAULT_ROUTE_BY_KIND, find_membership
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.offices import list_offices_with_file
 from tests.support.wording.sentences import pattern

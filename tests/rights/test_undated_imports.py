@@ -7,17 +7,17 @@ import pytest
 
 import ipchain
 from ipchain.api.export import export
-from ipchain.cli.node_import import _read_rights
-from ipchain.cli.showing import _describe_licence, _describe_state_and_dates
+from ipchain.cli.offices.node_import import _read_rights
+from ipchain.cli.offices.showing import _describe_licence, _describe_state_and_dates
 from ipchain.errors import UsageError
 from ipchain.interop.record import build_record
 from ipchain.node.control_readings import _build_register_entry
+from ipchain.register_files.reading import read_register
+from ipchain.register_files.records import Hints
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.verification import _collect_fields
 from ipchain.rights.actions import HeldLicence
-from ipchain.rights.law import build_office_law
-from ipchain.rights.register_files.reading import read_register
-from ipchain.rights.register_files.records import Hints
+from ipchain.rights.office_law.law import build_office_law
 from ipchain.scenario.data.offices import load_profile
 from ipchain.scenario.loading.questions import build_question
 from ipchain.simulator.facts.run_facts import RunFacts

@@ -4,7 +4,7 @@ import pytest
 
 import ipchain
 from ipchain.api.export import table
-from ipchain.cli.showing import _describe_right
+from ipchain.cli.offices.showing import _describe_right
 from ipchain.node.control_readings import build_right_reply
 from ipchain.tools.gateway.answers import Right as GatewayRight
 from tests.support.wording.sentences import wording

@@ -7,9 +7,9 @@ import pytest
 
 import ipchain
 from ipchain.problems import render
-from ipchain.rights.clauses import EDITION_2027_07, NEWEST_EDITION
-from ipchain.rights.law import build_office_law
-from ipchain.rights.legal_profile import Confidence, Kind, Term
+from ipchain.rights.office_law.clauses import EDITION_2027_07, NEWEST_EDITION
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.office_law.legal_profile import Confidence, Kind, Term
 from ipchain.scenario.data.assumed_law import AssumedFact, build_assumed_profile
 from ipchain.scenario.data.law_editions import resolve_facts
 from ipchain.scenario.data.office_law import ALL_FACT_PATHS

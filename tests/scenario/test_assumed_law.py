@@ -12,7 +12,7 @@ from ipchain.cli.app import main
 from ipchain.errors import UsageError
 from ipchain.node.keys.consortium import parse_consortium
 from ipchain.problems import ScenarioError
-from ipchain.rights.legal_profile import Confidence, Effect, Kind
+from ipchain.rights.office_law.legal_profile import Confidence, Effect, Kind
 from ipchain.scenario.completing.assumption_names import state_fact
 from ipchain.scenario.completing.law_points import find_law_point
 from ipchain.scenario.data.office_law import ALL_FACT_PATHS

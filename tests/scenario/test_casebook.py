@@ -9,8 +9,8 @@ import pytest
 import ipchain
 from ipchain.cli.app import main
 from ipchain.foundation.trace import EntryExecuted
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.reasons import REASONS
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.reasons import REASONS
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.files import find_scenario, list_shipped_cases, list_shipped_scenarios
 from ipchain.sentences.catalogue import load_section

@@ -6,9 +6,9 @@ from datetime import date
 import pytest
 
 from ipchain.report.answers.grounds import cite_sources
-from ipchain.rights.clauses import RENEWAL
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.legal_profile import Confidence, Fact, Kind
+from ipchain.rights.office_law.clauses import RENEWAL
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.legal_profile import Confidence, Fact, Kind
 from ipchain.scenario.data.law_editions import (
     EDITIONS,
     _read_frozen_facts,

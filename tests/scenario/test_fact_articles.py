@@ -8,7 +8,7 @@ import pytest
 
 import ipchain
 from ipchain.cli.app import main
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.data import law_editions
 from ipchain.scenario.data.law_editions import (
     EDITIONS,

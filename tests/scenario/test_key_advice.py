@@ -111,7 +111,7 @@ def test_the_example_of_every_type_key_has_the_right_form(section):
 
 
 def test_the_options_that_remedies_name_exist():
-    source = (files("ipchain.cli") / "run_options.py").read_text(encoding="utf-8")
+    source = (files("ipchain.cli.running") / "run_options.py").read_text(encoding="utf-8")
     assert [option for option in RUN_OPTIONS if f'"--{option}"' not in source] == []
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from ipchain.rights.clauses import EDITIONS
+from ipchain.rights.office_law.clauses import EDITIONS
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.offices import list_offices_with_file
 

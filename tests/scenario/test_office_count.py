@@ -9,7 +9,7 @@ import yaml
 import ipchain
 from ipchain.interop import office_pairs
 from ipchain.problems import ScenarioError
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.data.offices import load_profile
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.describing.json_schema import build_scenario_schema

@@ -13,7 +13,16 @@ import pytest
 from ipchain.errors import UsageError
 from ipchain.foundation.names import OfficeId
 from ipchain.problems import ScenarioError
-from ipchain.rights.legal_profile import Confidence, Effect, Fact, Kind, LegalProfile, OppositionMode, OptOut, Term
+from ipchain.rights.office_law.legal_profile import (
+    Confidence,
+    Effect,
+    Fact,
+    Kind,
+    LegalProfile,
+    OppositionMode,
+    OptOut,
+    Term,
+)
 from ipchain.scenario.data.offices import (
     INVENTED_CODES,
     LANGUAGES,

@@ -8,9 +8,9 @@ from ipchain.governance.reasons import REASONS as OF_VOTES
 from ipchain.identity.confidential import UnreadableReason
 from ipchain.interop import certificate as proof
 from ipchain.office.disclosure import NO_CONTENTS
-from ipchain.rights.certificates import OUTDATED_REASONS
-from ipchain.rights.legal_effect import EFFECT_REASONS
-from ipchain.rights.reasons import REASONS as OF_REGISTERS
+from ipchain.rights.evidence.certificates import OUTDATED_REASONS
+from ipchain.rights.legal_effects.legal_effect import EFFECT_REASONS
+from ipchain.rights.office_law.reasons import REASONS as OF_REGISTERS
 from ipchain.scenario.describing.explain import explain
 from ipchain.scenario.describing.lexicon import collect_reason_texts
 from ipchain.scenario.driver.office_keys import NO_KEY

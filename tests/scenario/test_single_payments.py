@@ -10,8 +10,8 @@ from ipchain.foundation.encoding import encode
 from ipchain.ledger.transaction import SignedTransaction, Transaction
 from ipchain.problems import render
 from ipchain.rights import actions
-from ipchain.rights.clauses import EDITION_2027_07
-from ipchain.rights.law import build_office_laws
+from ipchain.rights.office_law.clauses import EDITION_2027_07
+from ipchain.rights.office_law.law import build_office_laws
 from ipchain.rights.register import Registers
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.loader import parse

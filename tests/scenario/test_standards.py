@@ -7,8 +7,8 @@ import pytest
 
 from ipchain.interop.status import CommonStatus
 from ipchain.problems import ScenarioError
-from ipchain.rights.legal_profile import Confidence, Fact
-from ipchain.rights.lifecycle import State
+from ipchain.rights.life_cycles.lifecycle import State
+from ipchain.rights.office_law.legal_profile import Confidence, Fact
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.data.standards import load_standards, read_common_model, read_status_table
 from ipchain.scenario.files import find_shipped_folder

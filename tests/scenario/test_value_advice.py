@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from ipchain.problems import InvalidValue
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 from ipchain.scenario.reading import scalars
 from ipchain.scenario.yaml import values
 

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from ipchain.foundation.random_streams import RandomStream
 from ipchain.problems import InvalidValue
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 from ipchain.scenario.reading import figures, scalars
 from ipchain.scenario.reading.scalars import EventBoundary, RandomOffices, Slowdown
 from ipchain.scenario.yaml import values

@@ -5,7 +5,7 @@ import re
 import pytest
 from msgspec.structs import asdict
 
-from ipchain.cli.explain import explain_topic
+from ipchain.cli.authoring.explain import explain_topic
 from ipchain.errors import UsageError
 from ipchain.scenario.describing.explain import explain
 from ipchain.scenario.files import list_shipped_scenarios

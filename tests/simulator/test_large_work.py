@@ -14,8 +14,8 @@ from ipchain.office import footprint
 from ipchain.office.messages import SubmissionRecord
 from ipchain.report.data.interop import MAX_TABLE_OFFICES, build_interop_data
 from ipchain.report.data.run import collect_run_data
-from ipchain.rights import growing_lists, right
-from ipchain.rights.growing_lists import ListEncodingCache
+from ipchain.rights.records import growing_lists, right
+from ipchain.rights.records.growing_lists import ListEncodingCache
 from ipchain.rights.replica import executor, store
 from ipchain.rights.replica.shared_acts import SharedActs
 from ipchain.scenario.checking.estimate import estimate_run_cost, estimate_work

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.version import VERSION, code_sha256
 from tests.support.wording.recording import mask, read_page_part, record_session
 

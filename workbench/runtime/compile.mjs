@@ -19,7 +19,7 @@ RARE = re.compile(
     "|ipchain/(api/plots|consensus/audit|node|simulator/live|tools/archive)"
     "|ipchain/report/(comparison/)?terminal/"
     # The first register file waits for its readers to compile. The exceptions are imported at every start.
-    "|ipchain/rights/register_files/(?!(__init__|csv_lines|delimited|records)[.]py)"
+    "|ipchain/register_files/(?!(__init__|csv_lines|delimited|records)[.]py)"
 )
 # A report describes a built-in plugin by its docstring, so the modules that define one stay whole.
 PLUGINS = re.compile("ipchain/(consensus/[a-z]+/core|governance/voting_rules|scenario/driver/(load|network|voters))[.]py")

@@ -12,7 +12,7 @@ from contextlib import ExitStack
 import pytest
 
 import ipchain
-from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.scenario.files import find_scenario
 from tests.support.paths import ROOT
 from tests.support.workbench.tasks import link

@@ -7,7 +7,7 @@ from ipchain.foundation.trace import EntryExecuted
 from ipchain.identity.confidential import DepositFingerprint
 from ipchain.ledger.transaction import Transaction, decode_transaction
 from ipchain.rights.actions import IMPORT, Action, Deposit, Holding, Import, Use, decode_action
-from ipchain.rights.confidential_action import decode_confidential_action
+from ipchain.rights.records.confidential_action import decode_confidential_action
 
 EFFECTIVE_OUTCOMES: Final = frozenset(("committed", "pending"))
 """Outcomes of an entry that changed the register. A refused or repeated entry changed nothing."""

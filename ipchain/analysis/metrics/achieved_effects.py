@@ -13,12 +13,12 @@ from ipchain.analysis.metrics.final_ledger import FinalLedger
 from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.foundation.names import Digest, OfficeId, RightId
 from ipchain.foundation.trace import EffectShown, EntryExecuted
-from ipchain.rights import scope
 from ipchain.rights.actions import Assign, Extend, License
-from ipchain.rights.effect_events import build_effect_event
-from ipchain.rights.legal_effect import END_REASONS
-from ipchain.rights.lifecycle import PHASE, Phase
-from ipchain.rights.right import Right
+from ipchain.rights.legal_effects import scope
+from ipchain.rights.legal_effects.effect_events import build_effect_event
+from ipchain.rights.legal_effects.legal_effect import END_REASONS
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase
+from ipchain.rights.records.right import Right
 
 _REASONS_AFTER_AN_END: Final = frozenset(
     {*END_REASONS, "right-ended", "status-unknown", "survival-not-stated", scope.EUROPEAN_PATENT}

@@ -11,10 +11,10 @@ from ipchain.foundation.names import Micros, OfficeId
 from ipchain.foundation.trace import EntryExecuted, Event
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.rights.actions import IMPORT, Correct, Import, Register
-from ipchain.rights.earlier_marks import MarkIndex, normalise_mark
-from ipchain.rights.entry_reader import parse_entry
+from ipchain.rights.prosecution.earlier_marks import MarkIndex, normalise_mark
+from ipchain.rights.records.entry_reader import parse_entry
+from ipchain.rights.records.right import Right
 from ipchain.rights.register import Registers
-from ipchain.rights.right import Right
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import build_neighbours

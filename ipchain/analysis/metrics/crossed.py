@@ -33,16 +33,16 @@ from ipchain.foundation.trace import (
 )
 from ipchain.interop.exchange import FORMAL_REFUSALS
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.rights import crossing, requests
 from ipchain.rights.actions import VERBS, License
-from ipchain.rights.calendar import compute_latest_legal_date
-from ipchain.rights.entry_reader import parse_entry
-from ipchain.rights.reasons import LINK_REASONS
-from ipchain.rights.record_items import decode_items, list_deposits_in
+from ipchain.rights.linked_ledgers import crossing, requests
+from ipchain.rights.linked_ledgers.record_items import decode_items, list_deposits_in
+from ipchain.rights.linked_ledgers.shared_record import SharedRecord
+from ipchain.rights.office_law.calendar import compute_latest_legal_date
+from ipchain.rights.office_law.reasons import LINK_REASONS
+from ipchain.rights.records.entry_reader import parse_entry
+from ipchain.rights.records.right import Designation, Right
+from ipchain.rights.records.ruling import AcceptedWithoutRight, Entered, Refused, RuleContext, Ruling
 from ipchain.rights.register import Registers
-from ipchain.rights.right import Designation, Right
-from ipchain.rights.ruling import AcceptedWithoutRight, Entered, Refused, RuleContext, Ruling
-from ipchain.rights.shared_record import SharedRecord
 from ipchain.rights.view import EntryAt, Owners
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.data.law_editions import load_adopted_profiles

@@ -54,8 +54,8 @@ from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.obligations import format_answer_reference
 from ipchain.rights.actions import DEPOSIT_VERBS, VERBS, Answer, Extend, decode_action
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.reasons import ALREADY_RECORDED
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.office_law.reasons import ALREADY_RECORDED
 from ipchain.scenario.data.standards import Standards
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Certify, Register, Verify

@@ -27,13 +27,13 @@ from ipchain.foundation.names import Micros, OfficeId, PartyId, RightId
 from ipchain.foundation.trace import EntryExecuted, Event, Requested
 from ipchain.rights.actions import VERB_OF, Action, Answer, Oppose, Register, Renew
 from ipchain.rights.acts import get_act_kind
-from ipchain.rights.calendar import add_term, is_ordinal
-from ipchain.rights.entry_reader import find_effective_date
-from ipchain.rights.law import OfficeLaw, build_office_laws
-from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, Kind, LegalProfile, Term
-from ipchain.rights.periods import find_priority_period
+from ipchain.rights.office_law.calendar import add_term, is_ordinal
+from ipchain.rights.office_law.law import OfficeLaw, build_office_laws
+from ipchain.rights.office_law.legal_profile import DEFAULT_RECEIPT_LIMIT, Kind, LegalProfile, Term
+from ipchain.rights.prosecution.routes import find_last_day_to_refuse
+from ipchain.rights.records.entry_reader import find_effective_date
+from ipchain.rights.records.periods import find_priority_period
 from ipchain.rights.register import Registers
-from ipchain.rights.routes import find_last_day_to_refuse
 from ipchain.scenario.sections import steps as acts
 from ipchain.scenario.sections.steps import Step
 

@@ -21,13 +21,13 @@ from ipchain.foundation.names import Digest, Height, Micros, OfficeId, RightId
 from ipchain.foundation.trace import CalendarJumped, DutyShown, EntryExecuted, Event, Requested, RunEnded
 from ipchain.rights.actions import Action, Renew
 from ipchain.rights.acts import list_verbs_where
-from ipchain.rights.calendar import add_term
-from ipchain.rights.items import ROYALTY
 from ipchain.rights.judge import judge
-from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT
-from ipchain.rights.lifecycle import State
+from ipchain.rights.life_cycles.lifecycle import State
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.legal_profile import DEFAULT_RECEIPT_LIMIT
+from ipchain.rights.records.items import ROYALTY
+from ipchain.rights.records.ruling import Entered
 from ipchain.rights.register import Registers
-from ipchain.rights.ruling import Entered
 from ipchain.rights.view import EntryAt
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario

@@ -12,8 +12,8 @@ from ipchain.analysis.metrics.replayed_registers import BARRING_REASONS
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EffectShown
 from ipchain.rights.acts import get_act_kind
-from ipchain.rights.clauses import RANK
-from ipchain.rights.effect_events import build_effect_event
+from ipchain.rights.legal_effects.effect_events import build_effect_event
+from ipchain.rights.office_law.clauses import RANK
 from ipchain.rights.register import Registers
 from ipchain.scenario.model import Scenario
 

@@ -29,8 +29,8 @@ from ipchain.foundation.trace import (
     Requested,
 )
 from ipchain.foundation.trace.copies import expand_copies
+from ipchain.rights.legal_effects.scope import Absence
 from ipchain.rights.register import Registers
-from ipchain.rights.scope import Absence
 from ipchain.scenario.completing.guarantees import find_byzantine_offices
 from ipchain.scenario.model import Scenario
 

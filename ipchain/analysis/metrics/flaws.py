@@ -12,9 +12,9 @@ from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.analysis.metrics.title_changes import map_owners_by_title
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.foundation.trace import DecisionEnacted, EntryExecuted, Event, KeyChanged
-from ipchain.rights.clauses import FORGED_SALE
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import collect_regions
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law.clauses import FORGED_SALE
+from ipchain.rights.office_law.legal_profile import collect_regions
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Assign, License, Pledge, Recognise, Simple, Step
 

@@ -1,13 +1,14 @@
 """Tells a contract's first request from the further ones, and a step's own entry from its resubmitted copies.
 
-Answers, reports and metrics all take this from here. The ledger has done the matching (`ipchain.rights.contracts`).
+Answers, reports and metrics all take this from here. The ledger has done the matching
+(`ipchain.rights.dealings.contracts`).
 """
 
 from collections.abc import Iterable
 
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.rights.actions import VERBS, Assign, Record
-from ipchain.rights.recorded_act import RecordedAct
+from ipchain.rights.records.recorded_act import RecordedAct
 from ipchain.scenario.sections.steps import Step
 
 

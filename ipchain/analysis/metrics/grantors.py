@@ -11,10 +11,10 @@ from ipchain.analysis.metrics.flaws import find_grantor_and_grantee
 from ipchain.analysis.metrics.law_at_end import LawAtEnd
 from ipchain.analysis.metrics.transactions import Request
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import collect_regions
-from ipchain.rights.licences import goods_overlap, territories_overlap
-from ipchain.rights.name_changes import is_designation
+from ipchain.rights.corrections.name_changes import is_designation
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law.legal_profile import collect_regions
+from ipchain.rights.records.licences import goods_overlap, territories_overlap
 from ipchain.scenario.sections.steps import Assign, License, Register
 
 LACK_OF_TITLE: Final = frozenset({"not-owner", "goods-outside-right", "priority-other-applicant"})

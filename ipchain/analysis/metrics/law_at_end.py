@@ -25,11 +25,12 @@ from ipchain.foundation.trace import (
     PacketTaken,
     StepDecided,
 )
-from ipchain.rights import clauses, scope
 from ipchain.rights.actions import Extend
-from ipchain.rights.parts import RegisterPart
+from ipchain.rights.legal_effects import scope
+from ipchain.rights.office_law import clauses
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.right import Right
 from ipchain.rights.register import Registers
-from ipchain.rights.right import Right
 from ipchain.scenario.checking.contract_matches import can_have_matches
 from ipchain.scenario.model import Scenario
 

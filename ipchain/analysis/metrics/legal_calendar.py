@@ -13,9 +13,9 @@ from msgspec import Struct
 
 from ipchain.foundation.names import DAY, Height, Micros, OfficeId
 from ipchain.foundation.trace import BlockCommitted, CalendarJumped, EntryExecuted, Event
-from ipchain.rights.calendar import LAST_DAY, compute_latest_legal_date, is_ordinal
-from ipchain.rights.entry_reader import ParsedEntry, find_effective_date
-from ipchain.rights.law import OfficeLaw
+from ipchain.rights.office_law.calendar import LAST_DAY, compute_latest_legal_date, is_ordinal
+from ipchain.rights.office_law.law import OfficeLaw
+from ipchain.rights.records.entry_reader import ParsedEntry, find_effective_date
 
 _GET_MOMENT: Final = itemgetter(0)
 

@@ -5,7 +5,8 @@ counts as addressed, but not as effective. The gap at one office is the number o
 contract to the day of effect. The run time from when the request was due until that office executed it is given too.
 Each office reports the effects at the end of a run; a stopped office reports nothing and is not counted.
 
-The effect of an act at an office is decided in `ipchain.rights.legal_effect`. Deals of several acts are in `deals`.
+The effect of an act at an office is decided in `ipchain.rights.legal_effects.legal_effect`. Deals of several acts are
+in `deals`.
 """
 
 from collections.abc import Iterable, Mapping

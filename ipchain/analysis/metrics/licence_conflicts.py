@@ -23,12 +23,12 @@ from ipchain.foundation.names import Height, Micros, OfficeId, RightId
 from ipchain.foundation.trace import EffectShown, EntryExecuted, Event
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.rights.actions import IMPORT, EndLicence, Extend, Holding, Import, License
-from ipchain.rights.calendar import add_term, is_ordinal
-from ipchain.rights.entry_reader import ParsedEntry, parse_entry
-from ipchain.rights.law import build_office_laws
-from ipchain.rights.legal_profile import LegalProfile, Term
-from ipchain.rights.licences import NO_REGIONS, Regions, goods_overlap, territories_overlap
-from ipchain.rights.recorded_dealings import format_imported_licence_reference
+from ipchain.rights.legal_effects.recorded_dealings import format_imported_licence_reference
+from ipchain.rights.office_law.calendar import add_term, is_ordinal
+from ipchain.rights.office_law.law import build_office_laws
+from ipchain.rights.office_law.legal_profile import LegalProfile, Term
+from ipchain.rights.records.entry_reader import ParsedEntry, parse_entry
+from ipchain.rights.records.licences import NO_REGIONS, Regions, goods_overlap, territories_overlap
 
 _CONFLICT_REASON: Final = "exclusive-conflict"
 _LICENCE_VERBS: Final = frozenset({"license", IMPORT})

@@ -9,7 +9,7 @@ from msgspec import Struct
 
 from ipchain.foundation.names import Micros
 from ipchain.foundation.trace import Event, ItemsCopied, ItemsKept, ItemsListed, OnLedger
-from ipchain.rights.record_items import Key, decode_items, get_share_group
+from ipchain.rights.linked_ledgers.record_items import Key, decode_items, get_share_group
 from ipchain.scenario.model import Scenario
 
 

@@ -1,7 +1,8 @@
 """Counts the days until a dealing binds a later acquirer: by its effect, or sooner because an entry gives notice of it.
 
 Notice counts only where a scenario assumes `ledger.counts_as_notice`, and the law protects only acquirers without
-notice, as EUTMR Art. 27(1) does. It begins on the day after the first entry, as in `rights.shared_notice`.
+notice, as EUTMR Art. 27(1) does. It begins on the day after the first entry, as in
+`rights.legal_effects.shared_notice`.
 """
 
 from collections.abc import Sequence
@@ -13,8 +14,8 @@ from ipchain.analysis.metrics.law_at_end import LawAtEnd
 from ipchain.analysis.metrics.targets import Attempt, Target
 from ipchain.analysis.metrics.transactions import Request, RequestGroup
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.dealing_law import is_notice_decisive
-from ipchain.rights.shared_notice import counts_entries_as_notice
+from ipchain.rights.legal_effects.dealing_law import is_notice_decisive
+from ipchain.rights.legal_effects.shared_notice import counts_entries_as_notice
 from ipchain.scenario.sections.steps import Assign, License
 
 

@@ -18,10 +18,10 @@ from ipchain.foundation.names import Micros, OfficeId, RightId
 from ipchain.foundation.trace import EntryExecuted, Event
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.rights.actions import Import, Register
-from ipchain.rights.entry_reader import parse_entry
-from ipchain.rights.law import build_office_laws
-from ipchain.rights.legal_profile import Kind, LegalProfile
-from ipchain.rights.periods import find_priority_period
+from ipchain.rights.office_law.law import build_office_laws
+from ipchain.rights.office_law.legal_profile import Kind, LegalProfile
+from ipchain.rights.records.entry_reader import parse_entry
+from ipchain.rights.records.periods import find_priority_period
 
 _TOO_LATE: Final = "priority-too-late"
 _KINDS: Final = {kind.value: kind for kind in Kind}

@@ -26,11 +26,11 @@ from ipchain.interop.packets import (
 )
 from ipchain.interop.proofs import Proof
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.rights.crossing import Dossier
-from ipchain.rights.receipt import Receipt
+from ipchain.rights.linked_ledgers.crossing import Dossier
+from ipchain.rights.linked_ledgers.requests import RequestDecision
+from ipchain.rights.records.receipt import Receipt
+from ipchain.rights.records.ruling import Refused
 from ipchain.rights.register import Registers
-from ipchain.rights.requests import RequestDecision
-from ipchain.rights.ruling import Refused
 from ipchain.rights.view import EntryAt
 
 BorderEvent = PacketSent | PacketHeld | PacketTaken | PacketSettled | ProofRefused

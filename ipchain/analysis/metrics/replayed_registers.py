@@ -22,10 +22,10 @@ from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.office.new_day import NEW_DAY
 from ipchain.rights.actions import ALL_VERBS, Action, Register
-from ipchain.rights.entry_reader import ParsedEntry, parse_entry
-from ipchain.rights.legal_profile import LegalProfile
-from ipchain.rights.neighbours import NO_NEIGHBOURS, Neighbours
-from ipchain.rights.receipt import Receipt
+from ipchain.rights.office_law.legal_profile import LegalProfile
+from ipchain.rights.records.entry_reader import ParsedEntry, parse_entry
+from ipchain.rights.records.neighbours import NO_NEIGHBOURS, Neighbours
+from ipchain.rights.records.receipt import Receipt
 from ipchain.rights.register import Registers
 from ipchain.scenario.data.law_editions import load_adopted_profiles
 

@@ -3,7 +3,7 @@
 A step can have several entries: its own, those that received it on other ledgers, and those of the steps that
 recognise or repeat it.
 
-Not here: the effect of one entry at one office (`ipchain.rights.legal_effect`).
+Not here: the effect of one entry at one office (`ipchain.rights.legal_effects.legal_effect`).
 """
 
 from collections import defaultdict
@@ -16,8 +16,8 @@ from ipchain.analysis.metrics.legal_effect import include_repetitions
 from ipchain.analysis.metrics.packets import is_requested_packet
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EffectShown, Event, PacketSent, PacketTaken
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.right import Right
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.records.right import Right
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Recognise, Step
 

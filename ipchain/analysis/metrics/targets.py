@@ -27,12 +27,12 @@ from ipchain.analysis.metrics.step_effects import list_offices_answering_later
 from ipchain.analysis.metrics.transactions import Request
 from ipchain.foundation.names import Micros, OfficeId, RightId
 from ipchain.foundation.trace import EffectShown, EntryExecuted
-from ipchain.rights.family import is_validated
-from ipchain.rights.legal_effect import FLAWS, INTERNATIONAL_BUREAU, classify_standing
-from ipchain.rights.lifecycle import PHASE, Phase
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.priority import find_missing_priority_fact
-from ipchain.rights.treaty_states import EPO
+from ipchain.rights.legal_effects.legal_effect import FLAWS, INTERNATIONAL_BUREAU, classify_standing
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase
+from ipchain.rights.office_law.treaty_states import EPO
+from ipchain.rights.prosecution.priority import find_missing_priority_fact
+from ipchain.rights.records.family import is_validated
+from ipchain.rights.records.parts import RegisterPart
 from ipchain.scenario.completing.filings import PlannedFilings
 from ipchain.scenario.sections.steps import Assign, Extend, License, Register, Step
 

@@ -13,8 +13,8 @@ from ipchain.foundation.names import Height, Micros, OfficeId
 from ipchain.foundation.trace import BlockCommitted, EntriesRepeated, EntryExecuted, Event, ItemsCopied, PacketTaken
 from ipchain.ledger.transaction import SignedTransaction
 from ipchain.rights.actions import OWNER_FIELD, Assign, Correct
-from ipchain.rights.contract_terms import digest_terms
-from ipchain.rights.entry_reader import parse_entry
+from ipchain.rights.records.contract_terms import digest_terms
+from ipchain.rights.records.entry_reader import parse_entry
 
 _CHANGING_VERBS: Final = frozenset({"assign", "license", "end-licence"})
 

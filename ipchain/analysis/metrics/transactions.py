@@ -23,7 +23,7 @@ from ipchain.analysis.metrics.legal_calendar import LegalCalendar
 from ipchain.analysis.metrics.step_effects import find_request_id
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.foundation.trace import CalendarJumped, EntryExecuted, Event, Requested
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.metric_words import OUTCOME_VERBS
 from ipchain.scenario.sections.steps import Assign, License, Recognise, Register, Simple, Step

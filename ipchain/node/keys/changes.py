@@ -32,7 +32,7 @@ from ipchain.node.keys.key_text import (
     read_bounded,
 )
 from ipchain.problems import InvalidValue, Problem, ScenarioError
-from ipchain.rights.clauses import MEMBERS_REVOKE
+from ipchain.rights.office_law.clauses import MEMBERS_REVOKE
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, list_offices_with_file
 from ipchain.scenario.data.st3 import load_st3_offices
 from ipchain.scenario.model import Scenario

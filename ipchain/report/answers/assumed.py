@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from ipchain.report.answers.model import QuestionReply
 from ipchain.report.answers.register_modes import is_without_effect
-from ipchain.rights.right import Right
+from ipchain.rights.records.right import Right
 from ipchain.scenario.completing.assumption_names import assumed_clause, describe_assumed_facts, find_kind_in_path
 from ipchain.scenario.data.assumed_law import AssumedFact
 from ipchain.scenario.sections.questions import Question

@@ -1,16 +1,16 @@
 """Writes the remark that an office recorded a change of holder which, in law, only WIPO may record.
 
 WIPO keeps the register of international registrations. If it does not in a scenario, the ledger accepts the change from
-another office. The rule is in `ipchain.rights.competent_register`.
+another office. The rule is in `ipchain.rights.dealings.competent_register`.
 """
 
 from collections.abc import Iterator
 
 from ipchain.report.answers.tags import Tag
-from ipchain.rights import clauses
 from ipchain.rights.acts import get_act_kind
-from ipchain.rights.competent_register import is_matter_for_wipo
-from ipchain.rights.lifecycle import Event
+from ipchain.rights.dealings.competent_register import is_matter_for_wipo
+from ipchain.rights.life_cycles.lifecycle import Event
+from ipchain.rights.office_law import clauses
 from ipchain.scenario.sections.steps import Assign, Step
 from ipchain.sentences.clauses import MAX_LISTED, answer_clause, join_with_and, make_literal_clause
 from ipchain.sentences.sentence import Sentence

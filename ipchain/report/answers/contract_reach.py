@@ -9,9 +9,9 @@ from collections.abc import Iterator
 from datetime import date
 
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.clauses import LICENCE_TERM
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.right import Right
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law.clauses import LICENCE_TERM
+from ipchain.rights.records.right import Right
 from ipchain.scenario.sections.steps import Assign, License, Step
 from ipchain.sentences.clauses import answer_clause
 from ipchain.sentences.sentence import Sentence

@@ -18,13 +18,14 @@ from ipchain.report.answers.grounds import find_grounds_by_office, is_time_limit
 from ipchain.report.answers.legal_names import ground_clause
 from ipchain.report.answers.states import list_territorial_parts
 from ipchain.report.answers.tags import Tag, collect_tags
-from ipchain.rights import clauses, periods
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.law import build_office_law
-from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, Confidence, DatedBy, Term
-from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.status import find_status
+from ipchain.rights.life_cycles.lifecycle import State
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.office_law.legal_profile import DEFAULT_RECEIPT_LIMIT, Confidence, DatedBy, Term
+from ipchain.rights.records import periods
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.status import find_status
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.steps import Challenge, License, Step
 from ipchain.sentences.amounts import translate_units

@@ -13,13 +13,13 @@ from msgspec.structs import replace
 from ipchain.foundation.names import OfficeId, PartyId
 from ipchain.report.answers.grounds import add_law, cite_sources, describe_grounds, find_grounds_by_office
 from ipchain.report.answers.tags import Tag
-from ipchain.rights import clauses
-from ipchain.rights.dealing_law import KNOWLEDGE_COUNTS, find_effect_rule, find_rank_rule
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.law import build_office_law
-from ipchain.rights.legal_effect import COUNTS_AS_NOTICE
-from ipchain.rights.notice import Notice
-from ipchain.rights.right import Right
+from ipchain.rights.legal_effects.dealing_law import KNOWLEDGE_COUNTS, find_effect_rule, find_rank_rule
+from ipchain.rights.legal_effects.legal_effect import COUNTS_AS_NOTICE
+from ipchain.rights.legal_effects.notice import Notice
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.records.right import Right
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences.clauses import answer_clause, format_date, join_clauses, join_with_and, question_clause
 from ipchain.sentences.sentence import Sentence

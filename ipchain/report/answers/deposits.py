@@ -11,9 +11,9 @@ from ipchain.foundation.trace import DecisionEnacted
 from ipchain.report.answers.legal_names import name_law, name_with_caveat
 from ipchain.report.answers.model import TopicStatement
 from ipchain.report.answers.states import list_territorial_parts
-from ipchain.rights.items import Deposited
-from ipchain.rights.legal_profile import Confidence
-from ipchain.rights.status import find_status
+from ipchain.rights.office_law.legal_profile import Confidence
+from ipchain.rights.records.items import Deposited
+from ipchain.rights.records.status import find_status
 from ipchain.scenario.sections.steps import Disclose, OnDeposit, Prove, Step
 from ipchain.sentences.clauses import answer_clause, format_date, join_clauses, legal_clause, round_duration
 from ipchain.sentences.sentence import Sentence

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from ipchain.foundation.names import OfficeId
 from ipchain.report.answers.register_parts import list_territorial_parts, list_unsold_classes
 from ipchain.report.answers.tags import Tag, collect_tags
-from ipchain.rights.right import Right
+from ipchain.rights.records.right import Right
 from ipchain.sentences.clauses import (
     question_clause,
 )

@@ -12,18 +12,18 @@ from ipchain.report.answers.legal_names import add_licence_date, ground_clause, 
 from ipchain.report.answers.states import qualify_uncertain_end
 from ipchain.report.answers.tags import collect_arguments
 from ipchain.report.answers.unverified import fact_is_unverified
-from ipchain.rights.accounts import DutyAccount
-from ipchain.rights.calendar import add_term
-from ipchain.rights.duties import DutySchedule
-from ipchain.rights.items import ANNUAL_FEE, RENEWAL_FEE, ROYALTY
-from ipchain.rights.law import build_office_law
-from ipchain.rights.legal_profile import Term
-from ipchain.rights.lifecycle import Phase
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.right import Right
-from ipchain.rights.royalties import ROYALTY_AFTER_END_FACT
-from ipchain.rights.status import find_status
-from ipchain.rights.treaty_states import EPO
+from ipchain.rights.dealings.royalties import ROYALTY_AFTER_END_FACT
+from ipchain.rights.life_cycles.lifecycle import Phase
+from ipchain.rights.maintenance.accounts import DutyAccount
+from ipchain.rights.maintenance.duties import DutySchedule
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.office_law.legal_profile import Term
+from ipchain.rights.office_law.treaty_states import EPO
+from ipchain.rights.records.items import ANNUAL_FEE, RENEWAL_FEE, ROYALTY
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.right import Right
+from ipchain.rights.records.status import find_status
 from ipchain.scenario.sections.steps import License
 from ipchain.sentences.amounts import format_currency_amount
 from ipchain.sentences.clauses import MAX_LISTED, answer_clause, format_date, join_with_and, legal_clause

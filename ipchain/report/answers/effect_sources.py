@@ -8,8 +8,8 @@ from typing import Final
 
 from ipchain.foundation.trace import EffectShown
 from ipchain.report.answers.grounds import find_traced_facts
-from ipchain.rights.legal_effect import IB_LICENCE_EFFECT, RecordalRoute
-from ipchain.rights.legal_profile import Confidence, Effect, Fact, Kind
+from ipchain.rights.legal_effects.legal_effect import IB_LICENCE_EFFECT, RecordalRoute
+from ipchain.rights.office_law.legal_profile import Confidence, Effect, Fact, Kind
 from ipchain.sentences.citation import cite_facts
 from ipchain.sentences.clauses import join_clauses
 from ipchain.sentences.sentence import Sentence

@@ -1,7 +1,8 @@
 """Describes the legal effect of an assignment, licence, pledge or extension under the law of each office.
 
 For example: "in China, the assignment takes effect only on recordal, and CNIPA has not recorded it".
-`ipchain.rights.legal_effect` decides the effect, and each `EffectShown` holds its result for one act and one office.
+`ipchain.rights.legal_effects.legal_effect` decides the effect, and each `EffectShown` holds its result for one act and
+one office.
 Three terms describe it, from coarse to fine:
 
 - standing: in effect, ended, without effect, contested or unknown, as against third parties;
@@ -45,18 +46,18 @@ from ipchain.report.answers.notice_rule import binds_those_with_notice, has_lost
 from ipchain.report.answers.tags import Tag
 from ipchain.report.answers.unverified import effect_is_unverified
 from ipchain.report.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
-from ipchain.rights.calendar import add_term, find_last_day
-from ipchain.rights.dealing_law import UNRECORDABLE_BINDS, find_rule
-from ipchain.rights.legal_effect import (
+from ipchain.rights.legal_effects.dealing_law import UNRECORDABLE_BINDS, find_rule
+from ipchain.rights.legal_effects.legal_effect import (
     FLAWS,
     INTERNATIONAL_BUREAU,
     Standing,
     classify_standing,
     is_effective_though_unrecordable,
 )
-from ipchain.rights.legal_profile import Term
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.settling import find_last_protected_day
+from ipchain.rights.office_law.calendar import add_term, find_last_day
+from ipchain.rights.office_law.legal_profile import Term
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.settling import find_last_protected_day
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.steps import Assign, License, Step
 from ipchain.scenario.yaml.values import parse_legal_term

@@ -1,8 +1,8 @@
 """The notes on a holder whose entitlement to an international registration is not known.
 
 Only a party with a link to a member of the Madrid or Hague system may hold such a registration
-(`rights.routes.check_entitlement`). A scenario states that link as the party's `home`. In two cases the register
-accepts the act, and a note says what remains open:
+(`rights.prosecution.routes.check_entitlement`). A scenario states that link as the party's `home`. In two cases the
+register accepts the act, and a note says what remains open:
 
 - The party has no `home`, so there is no ground to refuse.
 - A Madrid applicant's `home` is not at the office of origin, where it may nevertheless have an establishment.
@@ -15,10 +15,10 @@ from typing import Final
 from ipchain.foundation.names import OfficeId, PartyId
 from ipchain.report.answers.tags import Tag
 from ipchain.rights.actions import IMPORT
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.right import Right
-from ipchain.rights.treaty_states import BENELUX_STATES, TERRITORIES
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.treaty_states import BENELUX_STATES, TERRITORIES
+from ipchain.rights.records.right import Right
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES
 from ipchain.sentences.clauses import answer_clause, join_with_and

@@ -8,11 +8,11 @@ from ipchain.foundation.names import OfficeId
 from ipchain.report.answers.rights import has_ended
 from ipchain.report.answers.states import list_territorial_parts
 from ipchain.report.answers.tags import Tag
-from ipchain.rights.calendar import add_term
-from ipchain.rights.clauses import STATED_DAYS
-from ipchain.rights.legal_profile import Term, TermStart
-from ipchain.rights.parts import GRANT
-from ipchain.rights.settling import find_first_protected_day
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.clauses import STATED_DAYS
+from ipchain.rights.office_law.legal_profile import Term, TermStart
+from ipchain.rights.records.parts import GRANT
+from ipchain.rights.records.settling import find_first_protected_day
 from ipchain.scenario.completing.examination import SELF_REGISTERING_KINDS
 from ipchain.scenario.completing.questions import has_written_question
 from ipchain.scenario.sections.steps import Step

@@ -17,11 +17,11 @@ from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EffectShown
 from ipchain.report.answers.legal_names import ground_clause, name_law, name_with_caveat
 from ipchain.report.answers.tags import Tag
-from ipchain.rights import clauses
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.legal_effect import build_ground
-from ipchain.rights.legal_profile import Confidence, Fact, Kind, Term, UnrecordableLicence
-from ipchain.rights.reasons import CLAUSE_BY_REASON
+from ipchain.rights.legal_effects.legal_effect import build_ground
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.legal_profile import Confidence, Fact, Kind, Term, UnrecordableLicence
+from ipchain.rights.office_law.reasons import CLAUSE_BY_REASON
 from ipchain.scenario.completing.law_points import state_facts
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.sections.steps import Extend, Recognise, Step

@@ -1,6 +1,6 @@
 """Describes under which names the owners of a right stand at each office, and why.
 
-The names are decided by `ipchain.rights.name_changes`.
+The names are decided by `ipchain.rights.corrections.name_changes`.
 
 A "part" is a right as one register holds it. A "designation" is a part that an international registration created. WIPO
 records changes of name for all designations at once, but not for the "basic mark", the national or regional mark on
@@ -14,12 +14,12 @@ from itertools import takewhile
 from ipchain.foundation.names import OfficeId, PartyId
 from ipchain.report.answers.grounds import cite_sources
 from ipchain.report.answers.legal_names import ground_clause, is_regional_office
-from ipchain.rights import clauses
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.name_changes import find_name_change, is_designation, is_kept_at_wipo
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.right import NameChange, Right
+from ipchain.rights.corrections.name_changes import find_name_change, is_designation, is_kept_at_wipo
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.right import NameChange, Right
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences.clauses import (
     answer_clause,

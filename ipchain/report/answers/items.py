@@ -29,11 +29,11 @@ from ipchain.report.answers.owners_in_law import add_missing_recordals, find_own
 from ipchain.report.answers.register_modes import registers_clause
 from ipchain.report.answers.tags import Tag
 from ipchain.report.answers.unverified import effect_is_unverified, fact_is_unverified, owner_is_unverified
-from ipchain.rights.dealing import MOVE_TOGETHER
-from ipchain.rights.earlier_marks import normalise_mark
-from ipchain.rights.holdings import list_holdings
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.right import Right
+from ipchain.rights.dealings.dealing import MOVE_TOGETHER
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.prosecution.earlier_marks import normalise_mark
+from ipchain.rights.records.holdings import list_holdings
+from ipchain.rights.records.right import Right
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.sections.steps import Assign
 from ipchain.sentences.clauses import (

@@ -20,14 +20,14 @@ from ipchain.report.answers.grounds import cite_sources
 from ipchain.report.answers.legal_names import ground_clause, name_law
 from ipchain.report.answers.model import QuestionReply
 from ipchain.report.answers.recordal_requests import add_processing_time
-from ipchain.rights import clauses
 from ipchain.rights.actions import Assign, License, Pledge, Record
-from ipchain.rights.dealing_law import Rule
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.reasons import CLAUSE_BY_REASON
-from ipchain.rights.recordal_days import RecordalFrom, find_missing_day_rule
-from ipchain.rights.recorded_act import RecordedAct
+from ipchain.rights.legal_effects.dealing_law import Rule
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.reasons import CLAUSE_BY_REASON
+from ipchain.rights.records.recordal_days import RecordalFrom, find_missing_day_rule
+from ipchain.rights.records.recorded_act import RecordedAct
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import answer_clause, format_date, legal_clause
 from ipchain.sentences.sentence import Sentence

@@ -2,8 +2,8 @@
 
 Suppose that Ann licenses her mark to Cleo, and then assigns it to Dan. Whether Dan is bound can depend on whether the
 licence was recorded, and on whether he knew of it. The register accepts both acts, so each assignee is judged here, by
-the rule for rival dealings (`ipchain.rights.ranking`) and only within one ledger. Where the office's file does not
-support a ruling, the answer says nothing or "not known".
+the rule for rival dealings (`ipchain.rights.legal_effects.ranking`) and only within one ledger. Where the office's file
+does not support a ruling, the answer says nothing or "not known".
 
 A dealing's "position" is the index of its entry in the order of the ledger. A "division" is a right that a partial
 assignment split off, and a right's "family" is the right with its divisions.
@@ -26,11 +26,11 @@ from ipchain.report.answers.legal_names import ground_clause, name_all, name_pla
 from ipchain.report.answers.missing_law import explain_missing_facts
 from ipchain.report.answers.unverified import effect_is_unverified
 from ipchain.report.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
-from ipchain.rights import clauses
-from ipchain.rights.deal_history import Deal, drop_unrecorded_exclusivity
-from ipchain.rights.dealing_law import DealingVerb, MissingFacts, merge_missing_facts
-from ipchain.rights.legal_profile import Effect
-from ipchain.rights.ranking import RankingLaw
+from ipchain.rights.legal_effects.deal_history import Deal, drop_unrecorded_exclusivity
+from ipchain.rights.legal_effects.dealing_law import DealingVerb, MissingFacts, merge_missing_facts
+from ipchain.rights.legal_effects.ranking import RankingLaw
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.legal_profile import Effect
 from ipchain.scenario.sections.steps import Assign, License, Pledge, Step
 from ipchain.sentences.clauses import join_clauses, join_with_and, legal_clause, question_clause
 from ipchain.sentences.sentence import Sentence, iter_clauses

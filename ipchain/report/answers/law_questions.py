@@ -5,8 +5,8 @@ from collections.abc import Iterator
 from ipchain.foundation.trace import DecisionEnacted
 from ipchain.report.answers.model import LawQuestion, LawReply
 from ipchain.report.answers.short import format_heading
-from ipchain.rights.clauses import EDITION_2027
-from ipchain.rights.law import parse_law_version
+from ipchain.rights.office_law.clauses import EDITION_2027
+from ipchain.rights.office_law.law import parse_law_version
 from ipchain.scenario.completing.law_points import LawPoint, find_law_point
 from ipchain.scenario.data.assumed_law import Assumption
 from ipchain.scenario.data.law_editions import get_edition

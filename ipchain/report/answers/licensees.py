@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from ipchain.foundation.names import OfficeId
 from ipchain.report.answers.holder_names import name_holder
 from ipchain.report.answers.legal_names import describe_place
-from ipchain.rights.legal_profile import collect_regions
-from ipchain.rights.licences import Licence, clip_sublicences, territories_overlap
-from ipchain.rights.right import Right
+from ipchain.rights.office_law.legal_profile import collect_regions
+from ipchain.rights.records.licences import Licence, clip_sublicences, territories_overlap
+from ipchain.rights.records.right import Right
 from ipchain.sentences.clauses import format_date, join_with_and, question_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.simulator.facts.run_facts import RunFacts

@@ -10,12 +10,12 @@ from typing import Final
 
 from ipchain.report.answers.legal_names import ground_clause, name_law
 from ipchain.report.answers.tags import Tag
-from ipchain.rights import clauses
-from ipchain.rights.accounts import DutyAccount
-from ipchain.rights.challenges import EARLY_OPPOSITION
-from ipchain.rights.dealing_law import MissingFacts
-from ipchain.rights.items import ROYALTY
-from ipchain.rights.regional_territory import PARTIAL_TERRITORY
+from ipchain.rights.dealings.regional_territory import PARTIAL_TERRITORY
+from ipchain.rights.legal_effects.dealing_law import MissingFacts
+from ipchain.rights.maintenance.accounts import DutyAccount
+from ipchain.rights.office_law import clauses
+from ipchain.rights.prosecution.challenges import EARLY_OPPOSITION
+from ipchain.rights.records.items import ROYALTY
 from ipchain.sentences.clauses import answer_clause
 from ipchain.sentences.sentence import Sentence
 from ipchain.simulator.facts.run_facts import RunFacts

@@ -7,8 +7,8 @@ from typing import Final, cast
 
 from ipchain.foundation.trace import EffectShown
 from ipchain.report.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
-from ipchain.rights import clauses
-from ipchain.rights.dealing_law import DealingVerb, is_notice_decisive
+from ipchain.rights.legal_effects.dealing_law import DealingVerb, is_notice_decisive
+from ipchain.rights.office_law import clauses
 from ipchain.scenario.changes import CounterfactualChange
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Assign, License, Pledge, Step

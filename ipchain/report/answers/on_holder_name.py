@@ -16,7 +16,7 @@ from ipchain.report.answers.reply_parts import (
     reply_without_right,
 )
 from ipchain.report.answers.short_grounds import case_clause
-from ipchain.rights.right import Right
+from ipchain.rights.records.right import Right
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Simple
 from ipchain.sentences.clauses import (

@@ -36,8 +36,8 @@ from ipchain.report.answers.reply_parts import (
 from ipchain.report.answers.statements import state_unknown
 from ipchain.report.answers.unverified import effect_is_unverified
 from ipchain.report.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
-from ipchain.rights.dealing_law import MissingFacts, merge_missing_facts
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.legal_effects.dealing_law import MissingFacts, merge_missing_facts
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Assign, License, Recognise, Step
 from ipchain.sentences.clauses import (

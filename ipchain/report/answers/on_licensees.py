@@ -25,7 +25,7 @@ from ipchain.report.answers.reply_parts import (
     format_question,
     reply_without_right,
 )
-from ipchain.rights.right import Right
+from ipchain.rights.records.right import Right
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences.clauses import (

@@ -8,9 +8,9 @@ from ipchain.report.answers import (
 from ipchain.report.answers.missing_law import explain_missing_facts, find_missing_for_royalty
 from ipchain.report.answers.model import QuestionReply
 from ipchain.report.answers.reply_parts import find_steps_that_changed, reply_without_right
-from ipchain.rights.dealing_law import merge_missing_facts
-from ipchain.rights.licences import clip_sublicences
-from ipchain.rights.right import Right
+from ipchain.rights.legal_effects.dealing_law import merge_missing_facts
+from ipchain.rights.records.licences import clip_sublicences
+from ipchain.rights.records.right import Right
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import License
 from ipchain.sentences.amounts import format_currency_amount

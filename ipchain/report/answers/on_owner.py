@@ -60,9 +60,9 @@ from ipchain.report.answers.reply_parts import (
 from ipchain.report.answers.tags import Tag
 from ipchain.report.answers.unknown_owners import explain_unknown_owners
 from ipchain.report.answers.unverified import owner_is_unverified
-from ipchain.rights.dealing_law import MissingFacts, merge_missing_facts
-from ipchain.rights.right import Right
-from ipchain.rights.treaty_states import EPO
+from ipchain.rights.legal_effects.dealing_law import MissingFacts, merge_missing_facts
+from ipchain.rights.office_law.treaty_states import EPO
+from ipchain.rights.records.right import Right
 from ipchain.rights.view import Owners
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Assign, Pledge, Simple, Step

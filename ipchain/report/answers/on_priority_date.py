@@ -29,13 +29,13 @@ from ipchain.report.answers.reply_parts import (
     reply_without_right,
 )
 from ipchain.report.answers.statements import state_unknown
-from ipchain.rights.clauses import PRIORITY
-from ipchain.rights.earlier_marks import normalise_mark
-from ipchain.rights.missing_law import find_missing_for_unknown_office
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.priority import find_missing_priority_fact, has_partial_priority
-from ipchain.rights.right import Right
-from ipchain.rights.standing import UNDATED, find_known_rank_date
+from ipchain.rights.legal_effects.missing_law import find_missing_for_unknown_office
+from ipchain.rights.legal_effects.standing import UNDATED, find_known_rank_date
+from ipchain.rights.office_law.clauses import PRIORITY
+from ipchain.rights.prosecution.earlier_marks import normalise_mark
+from ipchain.rights.prosecution.priority import find_missing_priority_fact, has_partial_priority
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.right import Right
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import (
     format_date,

@@ -18,11 +18,11 @@ from ipchain.report.answers.office_answers import OfficeAnswer, join_by_office
 from ipchain.report.answers.register_parts import group_parts_by_office
 from ipchain.report.answers.reply_parts import find_steps_that_changed, format_question, reply_without_right
 from ipchain.report.answers.statements import state_unknown
-from ipchain.rights import periods
-from ipchain.rights.dealing_law import MissingFacts
-from ipchain.rights.law import build_office_law
-from ipchain.rights.missing_law import find_missing_for_unknown_office
-from ipchain.rights.right import Right
+from ipchain.rights.legal_effects.dealing_law import MissingFacts
+from ipchain.rights.legal_effects.missing_law import find_missing_for_unknown_office
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.records import periods
+from ipchain.rights.records.right import Right
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import (
     question_clause,

@@ -31,19 +31,19 @@ from ipchain.report.answers.reply_parts import (
 )
 from ipchain.report.answers.statements import state_unknown
 from ipchain.report.answers.unverified import state_is_unverified
-from ipchain.rights import periods
 from ipchain.rights.acts import get_act_kind
-from ipchain.rights.calendar import day_before
-from ipchain.rights.clauses import AWAITED_REFUSAL, DEPENDENCY, PROVISIONAL_REFUSAL, TACIT_GRANT
-from ipchain.rights.dealing_law import merge_missing_facts
-from ipchain.rights.doubtful_terms import DOUBTS_ON_TERM, find_earliest_expiry, find_latest_expiry
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.law import build_office_law
-from ipchain.rights.lifecycle import Phase, State
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.right import Right
-from ipchain.rights.standing import TERM_OVER, UNDATED, Standing
-from ipchain.rights.status import find_status
+from ipchain.rights.legal_effects.dealing_law import merge_missing_facts
+from ipchain.rights.legal_effects.doubtful_terms import DOUBTS_ON_TERM, find_earliest_expiry, find_latest_expiry
+from ipchain.rights.legal_effects.standing import TERM_OVER, UNDATED, Standing
+from ipchain.rights.life_cycles.lifecycle import Phase, State
+from ipchain.rights.office_law.calendar import day_before
+from ipchain.rights.office_law.clauses import AWAITED_REFUSAL, DEPENDENCY, PROVISIONAL_REFUSAL, TACIT_GRANT
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.records import periods
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.right import Right
+from ipchain.rights.records.status import find_status
 from ipchain.scenario.sections.questions import Question
 from ipchain.sentences.clauses import (
     answer_clause,

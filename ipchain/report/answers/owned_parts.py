@@ -17,9 +17,9 @@ from msgspec.structs import replace
 from ipchain.foundation.names import OfficeId
 from ipchain.report.answers.owners import describe_owners
 from ipchain.report.answers.register_modes import registers_clause
-from ipchain.rights.holdings import NO_CLASS, Holding, list_holdings
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.right import Right
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.records.holdings import NO_CLASS, Holding, list_holdings
+from ipchain.rights.records.right import Right
 from ipchain.rights.view import Owners
 from ipchain.sentences.clauses import join_with_and
 from ipchain.sentences.sentence import Sentence

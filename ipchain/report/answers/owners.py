@@ -6,9 +6,9 @@ from datetime import date
 from ipchain.foundation.names import OfficeId
 from ipchain.report.answers.holder_names import name_holder
 from ipchain.report.answers.register_modes import registers_clause
-from ipchain.rights.right import Right
-from ipchain.rights.standing import has_territory
-from ipchain.rights.treaty_states import EPO
+from ipchain.rights.legal_effects.standing import has_territory
+from ipchain.rights.office_law.treaty_states import EPO
+from ipchain.rights.records.right import Right
 from ipchain.rights.view import Owners
 from ipchain.sentences.clauses import answer_clause, join_with_and
 from ipchain.sentences.sentence import Sentence

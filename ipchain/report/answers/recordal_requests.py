@@ -16,8 +16,8 @@ from msgspec.structs import replace
 
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.report.answers.model import QuestionReply, Tone
-from ipchain.rights.calendar import add_term
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.legal_profile import Term
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.recordal_times import follows_first_entry, name_unsent_outcome

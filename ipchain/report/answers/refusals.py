@@ -19,13 +19,13 @@ from ipchain.report.answers.grounds import explain_refusal, find_refusal_grounds
 from ipchain.report.answers.legal_names import ground_clause, name_acts, name_all, name_place, name_right_or_division
 from ipchain.report.answers.tags import Tag
 from ipchain.report.answers.unsupported_requests import add_unsupported_request
-from ipchain.rights.clauses import REVOCATION_REQUEST
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import DEFAULT_RECEIPT_LIMIT, UnrecordableLicence
-from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.rights.receipt import Receipt
-from ipchain.rights.treaty_states import TIME_TO_VALIDATE
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase, State
+from ipchain.rights.office_law.clauses import REVOCATION_REQUEST
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.legal_profile import DEFAULT_RECEIPT_LIMIT, UnrecordableLicence
+from ipchain.rights.office_law.treaty_states import TIME_TO_VALIDATE
+from ipchain.rights.records.receipt import Receipt
 from ipchain.scenario.reading.figures import format_legal_term
 from ipchain.scenario.sections.steps import Assign, Disclose, OnDeposit, Recognise, Step, Verify
 from ipchain.sentences.catalogue import ENGLISH, get_template

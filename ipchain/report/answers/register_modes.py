@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from ipchain.report.answers.model import QuestionReply
 from ipchain.report.answers.tags import Tag
-from ipchain.rights.legal_effect import COUNTS_AS_NOTICE, COUNTS_AS_RECORDAL
+from ipchain.rights.legal_effects.legal_effect import COUNTS_AS_NOTICE, COUNTS_AS_RECORDAL
 from ipchain.scenario.data.assumed_law import AssumedFact
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.questions import Question

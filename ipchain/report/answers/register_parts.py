@@ -10,9 +10,9 @@ from ipchain.foundation.names import OfficeId
 from ipchain.report.answers import (
     scope,
 )
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.right import Right
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.right import Right
 from ipchain.simulator.facts.run_facts import RunFacts
 
 

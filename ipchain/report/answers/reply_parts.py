@@ -19,8 +19,8 @@ from ipchain.report.answers.legal_names import (
 from ipchain.report.answers.model import QuestionReply
 from ipchain.report.answers.register_parts import group_parts_by_office
 from ipchain.report.answers.statements import state_unknown
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.right import Right
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.records.right import Right
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences.clauses import (

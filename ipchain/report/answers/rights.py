@@ -24,13 +24,13 @@ from ipchain.report.answers.refusals import describe_refusal_reason
 from ipchain.report.answers.tags import Tag
 from ipchain.report.answers.unverified import refusal_is_unverified
 from ipchain.rights.actions import Answer, decode_action
-from ipchain.rights.clauses import NATIONAL_PHASE, PRIORITY
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.law import build_office_law
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.rights.right import Designation, Right
-from ipchain.rights.routes import find_entry_period
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase, State
+from ipchain.rights.office_law.clauses import NATIONAL_PHASE, PRIORITY
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.prosecution.routes import find_entry_period
+from ipchain.rights.records.right import Designation, Right
 from ipchain.scenario.sections.steps import Disclose, Extend, Step
 from ipchain.sentences.clauses import (
     answer_clause,

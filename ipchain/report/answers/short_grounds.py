@@ -17,10 +17,10 @@ from ipchain.report.answers.model import Caveat
 from ipchain.report.answers.scope import describe_limit
 from ipchain.report.answers.tags import Tag, get_tags
 from ipchain.report.answers.unverified import effect_is_unverified
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.legal_effect import is_effective_though_unrecordable
-from ipchain.rights.legal_profile import Confidence, Effect
-from ipchain.rights.scope import SCOPE_REASONS, ScopeLimit
+from ipchain.rights.legal_effects.legal_effect import is_effective_though_unrecordable
+from ipchain.rights.legal_effects.scope import SCOPE_REASONS, ScopeLimit
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.legal_profile import Confidence, Effect
 from ipchain.sentences.citation import cite_facts, is_inferred
 from ipchain.sentences.clauses import as_clause, join_clauses
 from ipchain.sentences.sentence import Section, Sentence

@@ -15,8 +15,8 @@ from ipchain.foundation.names import OfficeId
 from ipchain.report.answers.grounds import describe_rule, find_grounds_by_office
 from ipchain.report.answers.legal_names import name_all, name_place
 from ipchain.report.answers.states import describe_missing_consent, has_ended_with_basis
-from ipchain.rights.holdings import limit_holdings, list_holdings
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.records.holdings import limit_holdings, list_holdings
 from ipchain.scenario.sections.steps import Extend, Step
 from ipchain.sentences.clauses import answer_clause, describe_reason_code, format_date, legal_clause
 from ipchain.sentences.sentence import Sentence

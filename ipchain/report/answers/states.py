@@ -15,13 +15,13 @@ from ipchain.report.answers.legal_names import ground_clause
 from ipchain.report.answers.tags import Tag
 from ipchain.report.answers.unverified import state_is_unverified
 from ipchain.rights.acts import get_act_kind
-from ipchain.rights.clauses import DEPENDENCY, SURRENDER
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.lifecycle import ENDS_WITHOUT_CAUSE, State
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.right import Right
-from ipchain.rights.standing import has_territory
-from ipchain.rights.status import find_status
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.legal_effects.standing import has_territory
+from ipchain.rights.life_cycles.lifecycle import ENDS_WITHOUT_CAUSE, State
+from ipchain.rights.office_law.clauses import DEPENDENCY, SURRENDER
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.right import Right
+from ipchain.rights.records.status import find_status
 from ipchain.scenario.sections.steps import License, Step
 from ipchain.sentences.clauses import answer_clause, format_date, join_clauses, join_with_and, legal_clause
 from ipchain.sentences.sentence import Sentence

@@ -25,7 +25,7 @@ from ipchain.report.answers.tags import Tag
 from ipchain.report.answers.unverified import effect_is_unverified, refusal_is_unverified
 from ipchain.report.answers.window import describe_single_ledger_outcome
 from ipchain.rights.acts import get_act_kind
-from ipchain.rights.lifecycle import State
+from ipchain.rights.life_cycles.lifecycle import State
 from ipchain.scenario.sections.load_shape import parse_load_id
 from ipchain.scenario.sections.steps import Step
 from ipchain.sentences.clauses import (

@@ -9,7 +9,7 @@ from typing import Final
 
 from ipchain.foundation.names import Micros
 from ipchain.report.answers.deciding_facts import list_notices
-from ipchain.rights.earlier_marks import normalise_mark
+from ipchain.rights.prosecution.earlier_marks import normalise_mark
 from ipchain.scenario.completing.guarantees import has_byzantine_faults
 from ipchain.scenario.dependencies import list_referenced_steps
 from ipchain.scenario.model import Scenario

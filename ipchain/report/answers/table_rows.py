@@ -47,13 +47,13 @@ from ipchain.report.answers.short_grounds import (
 from ipchain.report.answers.unknown_owners import list_unrecorded_sales_of_classes
 from ipchain.report.answers.unverified import owner_is_unverified
 from ipchain.report.answers.used_law import REASONS_FOR_LACK_OF_RECORDAL
-from ipchain.rights.doubtful_terms import DOUBTS_ON_TERM
-from ipchain.rights.legal_effect import FLAWS, INTERNATIONAL_BUREAU
-from ipchain.rights.lifecycle import Phase
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.right import Right
-from ipchain.rights.scope import EUROPEAN_PATENT, ScopeLimit
-from ipchain.rights.treaty_states import EPO
+from ipchain.rights.legal_effects.doubtful_terms import DOUBTS_ON_TERM
+from ipchain.rights.legal_effects.legal_effect import FLAWS, INTERNATIONAL_BUREAU
+from ipchain.rights.legal_effects.scope import EUROPEAN_PATENT, ScopeLimit
+from ipchain.rights.life_cycles.lifecycle import Phase
+from ipchain.rights.office_law.treaty_states import EPO
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.right import Right
 from ipchain.rights.view import Owners
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Assign

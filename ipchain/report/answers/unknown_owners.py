@@ -12,10 +12,10 @@ from ipchain.report.answers.legal_names import ground_clause, name_all, name_law
 from ipchain.report.answers.owners_in_law import find_barred_assignment, list_assignment_effects, list_assignments
 from ipchain.report.answers.refusals import describe_refusal_reason
 from ipchain.report.answers.tags import Tag
-from ipchain.rights.corrected_dealings import list_title_claimants
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.refused_sales import REFUSALS_OF_RECORDAL_ONLY
-from ipchain.rights.right import Right
+from ipchain.rights.legal_effects.corrected_dealings import list_title_claimants
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.legal_effects.refused_sales import REFUSALS_OF_RECORDAL_ONLY
+from ipchain.rights.records.right import Right
 from ipchain.scenario.sections.steps import Assign, Step
 from ipchain.sentences.sentence import Sentence
 from ipchain.simulator.facts.run_facts import RunFacts

@@ -9,9 +9,9 @@ from typing import Final, NamedTuple
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EffectShown
 from ipchain.report.answers.model import QuestionReply
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.legal_effect import COUNTS_AS_RECORDAL
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.legal_effects.legal_effect import COUNTS_AS_RECORDAL
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.completing.law_points import restrict_to_kind
 from ipchain.sentences.sentence import Sentence
 from ipchain.simulator.facts.run_facts import RunFacts

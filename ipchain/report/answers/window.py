@@ -13,7 +13,7 @@ from ipchain.foundation.trace import RecordShown
 from ipchain.report.answers.owners import describe_owners
 from ipchain.report.answers.refusals import describe_refusal_reason
 from ipchain.report.answers.tags import Tag
-from ipchain.rights.record_items import get_share_group
+from ipchain.rights.linked_ledgers.record_items import get_share_group
 from ipchain.rights.view import Owners
 from ipchain.scenario.parts import shares_records
 from ipchain.scenario.sections.ledgers import find_link_between

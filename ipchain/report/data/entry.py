@@ -26,7 +26,7 @@ from ipchain.rights.actions import (
     Register,
     decode_action,
 )
-from ipchain.rights.confidential_action import decode_confidential_action
+from ipchain.rights.records.confidential_action import decode_confidential_action
 from ipchain.sentences.amounts import format_currency_amount
 
 NO_TERM: Final = (0, 0, 0)

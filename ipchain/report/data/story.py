@@ -15,7 +15,7 @@ from ipchain.report.answers.rewrites import find_missing_certified_block
 from ipchain.report.captions import caption_fault, caption_finished_step
 from ipchain.report.data.later_outcomes import LaterOutcome, find_later_outcomes
 from ipchain.report.summary import Summary
-from ipchain.rights.certificates import OUTDATED_REASONS
+from ipchain.rights.evidence.certificates import OUTDATED_REASONS
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.recordal_times import name_unsent_outcome
 from ipchain.scenario.sections.load_shape import parse_load_id

@@ -36,7 +36,7 @@ from ipchain.report.data.tracks import (
     find_change_at,
     find_last_owners,
 )
-from ipchain.rights.holdings import Holding, list_holdings
+from ipchain.rights.records.holdings import Holding, list_holdings
 from ipchain.scenario.sections.faults import KeyFault
 from ipchain.scenario.sections.questions import Question
 from ipchain.scenario.sections.steps import Recognise, Step, Vote

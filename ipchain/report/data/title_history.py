@@ -12,8 +12,8 @@ from typing import NamedTuple
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.report.answers.owned_parts import OwnedPart, list_all_owners, list_owned_parts
-from ipchain.rights.holdings import list_holdings
-from ipchain.rights.right import Right
+from ipchain.rights.records.holdings import list_holdings
+from ipchain.rights.records.right import Right
 from ipchain.rights.view import Owners
 from ipchain.simulator.facts.run_facts import RunFacts
 

@@ -8,8 +8,8 @@ from typing import Final
 from ipchain.report.data.rights import RightHistory
 from ipchain.report.data.run import RunData
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.lifecycle import PHASE, Phase
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase
+from ipchain.rights.office_law.legal_profile import Kind
 
 _UNREGISTERED_KINDS: Final = frozenset({Kind.WORK.value, Kind.SECRET.value})
 """The kinds of right that arise without registration, so that there is no examination to leave out."""

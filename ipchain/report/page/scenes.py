@@ -24,7 +24,7 @@ from ipchain.report.data.tracks import DatedTime, TrackChange, find_change_at
 from ipchain.report.document.html import HtmlRenderer
 from ipchain.report.page.story import classify_outcome, find_unverified_refusals
 from ipchain.report.page.writer import SectionLocalizer
-from ipchain.rights.lifecycle import PHASE, Phase, State
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase, State
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.localized import LocalizedText
 

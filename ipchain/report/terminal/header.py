@@ -15,7 +15,7 @@ from ipchain.report.summary import Summary
 from ipchain.report.terminal.checks import choose_verdict_tone
 from ipchain.report.terminal.common_lines import flatten_title
 from ipchain.report.terminal.printable import PrintableRun
-from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.sentences.sentence import Count, Section, Sentence, translate
 
 _say: Final = Section("run-view")

@@ -9,7 +9,7 @@ from ipchain.analysis.metrics.further_requests import is_resubmitted_copy
 from ipchain.foundation.names import SECOND
 from ipchain.report.timeline.recorder import TimelineEvent
 from ipchain.report.timeline.wording import say
-from ipchain.rights.receipt import name_outcome
+from ipchain.rights.records.receipt import name_outcome
 from ipchain.sentences.clauses import describe_reason_code
 from ipchain.simulator.facts.records import Executed
 from ipchain.simulator.facts.run_facts import RunFacts

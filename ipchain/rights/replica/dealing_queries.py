@@ -3,20 +3,24 @@
 from collections.abc import Iterable, Sequence
 
 from ipchain.foundation.names import Digest, OfficeId, RightId
-from ipchain.rights import clauses
 from ipchain.rights.actions import OWNER_FIELD, Assign, Extend, Pledge, Record
-from ipchain.rights.contract_requests import merge_requests
-from ipchain.rights.corrected_dealings import CorrectedDealings, apply_corrections
-from ipchain.rights.dealing_keys import DealingKey
-from ipchain.rights.family import list_family
-from ipchain.rights.legal_profile import LegalProfile
-from ipchain.rights.overtaken_sales import drop_resolved_sales, list_claims_to_division, list_claims_to_sold_parts
-from ipchain.rights.recorded_act import RecordedAct
-from ipchain.rights.recorded_dealings import adopt_shared_recordals
+from ipchain.rights.legal_effects.contract_requests import merge_requests
+from ipchain.rights.legal_effects.corrected_dealings import CorrectedDealings, apply_corrections
+from ipchain.rights.legal_effects.overtaken_sales import (
+    drop_resolved_sales,
+    list_claims_to_division,
+    list_claims_to_sold_parts,
+)
+from ipchain.rights.legal_effects.recorded_dealings import adopt_shared_recordals
+from ipchain.rights.legal_effects.shared_notice import add_publication_days, counts_entries_as_notice
+from ipchain.rights.legal_effects.shared_recordal import accepts_shared_entries
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.legal_profile import LegalProfile
+from ipchain.rights.records.dealing_keys import DealingKey
+from ipchain.rights.records.family import list_family
+from ipchain.rights.records.recorded_act import RecordedAct
+from ipchain.rights.records.right import Right
 from ipchain.rights.replica.store import RegisterStore
-from ipchain.rights.right import Right
-from ipchain.rights.shared_notice import add_publication_days, counts_entries_as_notice
-from ipchain.rights.shared_recordal import accepts_shared_entries
 
 
 class DealingQueries:

@@ -7,15 +7,15 @@ from msgspec import Struct, field
 
 from ipchain.foundation.names import Digest, OfficeId, RightId
 from ipchain.identity.confidential import DepositKey
-from ipchain.rights.items import Deposited
-from ipchain.rights.receipt import Receipt
-from ipchain.rights.recorded_act import RecordedAct
-from ipchain.rights.refused_licences import RefusedRequest
+from ipchain.rights.dealings.refused_licences import RefusedRequest
+from ipchain.rights.linked_ledgers.shared_record import RecordUpdate, WrittenItems
+from ipchain.rights.records.items import Deposited
+from ipchain.rights.records.receipt import Receipt
+from ipchain.rights.records.recorded_act import RecordedAct
+from ipchain.rights.records.right import Right
 from ipchain.rights.replica.law_in_force import LawInForce
 from ipchain.rights.replica.shared_acts import SharedActs
 from ipchain.rights.replica.used_numbers import UsedNumbers
-from ipchain.rights.right import Right
-from ipchain.rights.shared_record import RecordUpdate, WrittenItems
 from ipchain.rights.view import EntryAt
 
 

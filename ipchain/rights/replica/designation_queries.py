@@ -1,13 +1,13 @@
 """Finds the designations that an office has to answer, and the answer that its law requires."""
 
 from ipchain.foundation.names import OfficeId, RightId
-from ipchain.rights import clauses
 from ipchain.rights.actions import Answer
-from ipchain.rights.filing import find_conflicting_classes, obstacle
+from ipchain.rights.office_law import clauses
+from ipchain.rights.prosecution.filing import find_conflicting_classes, obstacle
+from ipchain.rights.records.right import Right
+from ipchain.rights.records.ruling import Refused
 from ipchain.rights.replica.rule_queries import RuleQueries
 from ipchain.rights.replica.store import RegisterStore
-from ipchain.rights.right import Right
-from ipchain.rights.ruling import Refused
 
 
 class DesignationQueries:

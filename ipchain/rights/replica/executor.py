@@ -14,12 +14,14 @@ from ipchain.foundation.encoding import digest_of
 from ipchain.foundation.names import Digest, Height, OfficeId, RightId
 from ipchain.ledger.block import Batch
 from ipchain.ledger.transaction import SignedTransaction
-from ipchain.rights import clauses
-from ipchain.rights.calendar import is_ordinal
-from ipchain.rights.duties import update_lapse_dates
-from ipchain.rights.entry_reader import ParsedEntry, parse_entry
-from ipchain.rights.growing_lists import ListEncodingCache
-from ipchain.rights.receipt import Receipt
+from ipchain.rights.maintenance.duties import update_lapse_dates
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.calendar import is_ordinal
+from ipchain.rights.records.entry_reader import ParsedEntry, parse_entry
+from ipchain.rights.records.growing_lists import ListEncodingCache
+from ipchain.rights.records.receipt import Receipt
+from ipchain.rights.records.right import Right, to_plain_values
+from ipchain.rights.records.ruling import AcceptedWithoutRight, Entered, Ruling
 from ipchain.rights.replica.delta import Delta, Execution
 from ipchain.rights.replica.draft import Draft
 from ipchain.rights.replica.indexing import index_entry, note_refused_deposit
@@ -28,8 +30,6 @@ from ipchain.rights.replica.receipts import build_receipt, enter_ruling, find_st
 from ipchain.rights.replica.rule_queries import RuleQueries
 from ipchain.rights.replica.shared_records import SharedRecords
 from ipchain.rights.replica.store import RegisterStore
-from ipchain.rights.right import Right, to_plain_values
-from ipchain.rights.ruling import AcceptedWithoutRight, Entered, Ruling
 from ipchain.rights.view import EntryAt
 
 

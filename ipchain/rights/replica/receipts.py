@@ -7,16 +7,17 @@ from msgspec.structs import replace
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.foundation.trace.events import JudgedSlice, WrittenHolding
 from ipchain.ledger.interned import interned
-from ipchain.rights import clauses, periods
 from ipchain.rights.actions import Action
-from ipchain.rights.entry_reader import ParsedEntry
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.holdings import NO_CLASS, list_holdings
-from ipchain.rights.reasons import CLAUSE_BY_REASON
-from ipchain.rights.receipt import Outcome, Receipt
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.reasons import CLAUSE_BY_REASON
+from ipchain.rights.records import periods
+from ipchain.rights.records.entry_reader import ParsedEntry
+from ipchain.rights.records.holdings import NO_CLASS, list_holdings
+from ipchain.rights.records.receipt import Outcome, Receipt
+from ipchain.rights.records.right import Right
+from ipchain.rights.records.ruling import AcceptedWithoutRight, Refused, Ruling
 from ipchain.rights.replica.draft import Draft
-from ipchain.rights.right import Right
-from ipchain.rights.ruling import AcceptedWithoutRight, Refused, Ruling
 
 
 def enter_ruling(

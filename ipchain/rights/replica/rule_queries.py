@@ -6,18 +6,18 @@ from datetime import date
 from ipchain.foundation.encoding import digest_of
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.identity.confidential import DepositKey
-from ipchain.rights.dealing_keys import DealingKey
-from ipchain.rights.items import Deposited
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.licences import Regions
-from ipchain.rights.neighbours import Neighbours
-from ipchain.rights.parts import RegisterPart
-from ipchain.rights.recordal_index import RecordalIndex
-from ipchain.rights.recorded_act import RecordedAct
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.records.dealing_keys import DealingKey
+from ipchain.rights.records.items import Deposited
+from ipchain.rights.records.licences import Regions
+from ipchain.rights.records.neighbours import Neighbours
+from ipchain.rights.records.parts import RegisterPart
+from ipchain.rights.records.recordal_index import RecordalIndex
+from ipchain.rights.records.recorded_act import RecordedAct
+from ipchain.rights.records.right import Right
+from ipchain.rights.records.ruling import RuleContext
 from ipchain.rights.replica.dealing_queries import DealingQueries
 from ipchain.rights.replica.store import RegisterStore
-from ipchain.rights.right import Right
-from ipchain.rights.ruling import RuleContext
 from ipchain.rights.view import EntryAt
 
 

@@ -3,12 +3,12 @@
 from collections.abc import Mapping, Sequence
 
 from ipchain.foundation.names import OfficeId, PartyId, RightId
-from ipchain.rights.dealing import MOVE_TOGETHER
-from ipchain.rights.earlier_marks import MarkIndex, normalise_mark
-from ipchain.rights.family import compute_twin_key
-from ipchain.rights.law import OfficeLaw
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.right import Right
+from ipchain.rights.dealings.dealing import MOVE_TOGETHER
+from ipchain.rights.office_law.law import OfficeLaw
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.prosecution.earlier_marks import MarkIndex, normalise_mark
+from ipchain.rights.records.family import compute_twin_key
+from ipchain.rights.records.right import Right
 
 _FilingIndex = dict[str, dict[PartyId, dict[RightId, None]]]
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from ipchain.rights.recorded_act import RecordedAct
+from ipchain.rights.records.recorded_act import RecordedAct
 
 
 class SharedActs(Sequence[RecordedAct]):

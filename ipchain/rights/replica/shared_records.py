@@ -6,14 +6,14 @@ from msgspec.structs import asdict, replace
 
 from ipchain.foundation.encoding import digest_of
 from ipchain.foundation.names import RightId
-from ipchain.rights import clauses
-from ipchain.rights.record_items import FILING, TITLE, RecordItem, is_valid_item, list_deposits_in
-from ipchain.rights.recorded_act import RecordedAct
+from ipchain.rights.linked_ledgers.record_items import FILING, TITLE, RecordItem, is_valid_item, list_deposits_in
+from ipchain.rights.office_law import clauses
+from ipchain.rights.records.recorded_act import RecordedAct
+from ipchain.rights.records.ruling import AcceptedWithoutRight, Entered, Refused, Ruling
 from ipchain.rights.replica.delta import Delta
 from ipchain.rights.replica.draft import Draft
 from ipchain.rights.replica.rule_queries import RuleQueries
 from ipchain.rights.replica.store import RegisterStore
-from ipchain.rights.ruling import AcceptedWithoutRight, Entered, Refused, Ruling
 from ipchain.rights.view import EntryAt
 
 

@@ -6,8 +6,8 @@ from typing import Final
 from msgspec import Struct
 
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.contract_terms import ContractAct, digest_terms
-from ipchain.rights.receipt import name_outcome
+from ipchain.rights.records.contract_terms import ContractAct, digest_terms
+from ipchain.rights.records.receipt import name_outcome
 from ipchain.scenario.checking.dry_run import execute_steps
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import STEP_VERBS, Step

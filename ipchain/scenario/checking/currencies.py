@@ -2,8 +2,8 @@
 
 from collections.abc import Collection
 
-from ipchain.rights.duties import CURRENCY
-from ipchain.rights.items import ROYALTY
+from ipchain.rights.maintenance.duties import CURRENCY
+from ipchain.rights.records.items import ROYALTY
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 from ipchain.scenario.sections.steps import License

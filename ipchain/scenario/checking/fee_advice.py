@@ -1,8 +1,8 @@
 """Warn about the renewal of a right that is kept by annual fees."""
 
-from ipchain.rights.items import ANNUAL_FEE, RENEWAL_FEE
-from ipchain.rights.legal_profile import Kind, LegalProfile
-from ipchain.rights.routes import DIRECT
+from ipchain.rights.office_law.legal_profile import Kind, LegalProfile
+from ipchain.rights.prosecution.routes import DIRECT
+from ipchain.rights.records.items import ANNUAL_FEE, RENEWAL_FEE
 from ipchain.scenario.checking.story import StepIndex
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport

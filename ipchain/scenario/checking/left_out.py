@@ -15,14 +15,14 @@ from msgspec import Struct
 
 from ipchain.governance.motions import Upgrade
 from ipchain.governance.settings import parse_settings_change
-from ipchain.rights import clauses
 from ipchain.rights.acts import get_act_kind, list_verbs_where
-from ipchain.rights.earlier_marks import normalise_mark
-from ipchain.rights.items import ANNUAL_FEE, DECLARATION
-from ipchain.rights.law import parse_law_version
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.licences import goods_overlap
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.law import parse_law_version
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.prosecution.earlier_marks import normalise_mark
+from ipchain.rights.records.items import ANNUAL_FEE, DECLARATION
+from ipchain.rights.records.licences import goods_overlap
 from ipchain.scenario.checking.contract_matches import find_further_recordals
 from ipchain.scenario.checking.story import StepIndex
 from ipchain.scenario.data.law_editions import get_edition

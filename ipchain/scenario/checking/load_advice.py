@@ -3,7 +3,7 @@
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import REFUSED_LOAD_CODE
-from ipchain.rights.law import build_office_laws, clear_kinds_of_courts
+from ipchain.rights.office_law.law import build_office_laws, clear_kinds_of_courts
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport
 from ipchain.scenario.sections.steps import Load

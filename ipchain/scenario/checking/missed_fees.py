@@ -5,10 +5,10 @@ from datetime import date
 from typing import Final, NamedTuple
 
 from ipchain.foundation.names import RightId
-from ipchain.rights.duties import DutySchedule, Instalment, find_tracked_duty
-from ipchain.rights.law import OfficeLaw
-from ipchain.rights.receipt import Receipt
-from ipchain.rights.right import Right
+from ipchain.rights.maintenance.duties import DutySchedule, Instalment, find_tracked_duty
+from ipchain.rights.office_law.law import OfficeLaw
+from ipchain.rights.records.receipt import Receipt
+from ipchain.rights.records.right import Right
 from ipchain.scenario.checking.dry_run import execute_steps
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.parsed import ParsedMapping, ProblemReport

@@ -7,8 +7,8 @@ The same pass over the steps checks that a right is filed only once, and license
 from collections.abc import Mapping, Sequence
 
 from ipchain.foundation.suggestions import format_short_list
-from ipchain.rights.licences import NO_REGIONS, Regions
-from ipchain.rights.treaty_states import EPO, EUROPEAN_PATENT_STATES
+from ipchain.rights.office_law.treaty_states import EPO, EUROPEAN_PATENT_STATES
+from ipchain.rights.records.licences import NO_REGIONS, Regions
 from ipchain.scenario.reading.parsed import ParsedMapping, ParsedScalar, ProblemReport
 
 _UNKNOWN_OFFICE = ""

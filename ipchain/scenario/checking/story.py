@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 
-from ipchain.rights.calendar import add_term
-from ipchain.rights.earlier_marks import normalise_mark
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.prosecution.earlier_marks import normalise_mark
 from ipchain.scenario.checking.step_dates import estimate_step_dates
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.expectations import AtEnd, Outcome

@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from typing import Final
 
-from ipchain.rights.dealing_law import RECORD_WITHIN
-from ipchain.rights.items import RENEWAL_FEE
-from ipchain.rights.legal_profile import Effect, Kind, LegalProfile, OppositionMode
+from ipchain.rights.legal_effects.dealing_law import RECORD_WITHIN
+from ipchain.rights.office_law.legal_profile import Effect, Kind, LegalProfile, OppositionMode
+from ipchain.rights.records.items import RENEWAL_FEE
 
 _FEE: Final = f"duties.{RENEWAL_FEE}"
 _UNREAD_KEYS: Final = (

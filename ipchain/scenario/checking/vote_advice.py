@@ -10,7 +10,7 @@ from ipchain.governance.game import build_voting_game, find_disjoint_winning_coa
 from ipchain.governance.motions import KIND_OF, AmendRule, ChangeRules, Upgrade
 from ipchain.governance.settings import parse_settings_change
 from ipchain.problems import Position
-from ipchain.rights.law import parse_law_version
+from ipchain.rights.office_law.law import parse_law_version
 from ipchain.scenario.checking.decision_advice import advise_on_decisions
 from ipchain.scenario.checking.references import explain_candidate
 from ipchain.scenario.completing.guarantees import find_initial_schemas

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.completing.law_points import find_law_point
 from ipchain.scenario.completing.run_names import RunNames
 from ipchain.scenario.data.assumed_law import AssumedFact

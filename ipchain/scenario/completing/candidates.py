@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from ipchain.consensus.catalogue import MODELS
 from ipchain.foundation.names import OfficeId
 from ipchain.problems import Position
-from ipchain.rights.legal_profile import collect_regions
+from ipchain.rights.office_law.legal_profile import collect_regions
 from ipchain.scenario.checking.references import find_absent_offices
 from ipchain.scenario.data.offices import is_real_office, parse_offices
 from ipchain.scenario.files import CodeAccess

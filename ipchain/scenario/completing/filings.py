@@ -10,13 +10,19 @@ from functools import cached_property
 from typing import Final, NamedTuple
 
 from ipchain.foundation.names import OfficeId, PartyId
-from ipchain.rights import clauses
-from ipchain.rights.law import build_office_law
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import Kind, Term
-from ipchain.rights.lifecycle import OPPOSED_STATES
-from ipchain.rights.routes import DEFAULT_ROUTE_BY_KIND, DIRECT, check_entitlement, choose_route_from, choose_route_to
-from ipchain.rights.treaty_states import EPO, EUROPEAN_PATENT_STATES
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.life_cycles.lifecycle import OPPOSED_STATES
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.office_law.legal_profile import Kind, Term
+from ipchain.rights.office_law.treaty_states import EPO, EUROPEAN_PATENT_STATES
+from ipchain.rights.prosecution.routes import (
+    DEFAULT_ROUTE_BY_KIND,
+    DIRECT,
+    check_entitlement,
+    choose_route_from,
+    choose_route_to,
+)
 from ipchain.scenario.checking.step_dates import estimate_step_dates, find_earliest_step_times
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Assign, Decide, Extend, License, Register, Step

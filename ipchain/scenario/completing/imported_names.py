@@ -12,16 +12,16 @@ from msgspec.structs import replace
 from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import truncate
-from ipchain.rights import clauses
+from ipchain.register_files.cells import name_right
+from ipchain.register_files.records import EarlierFiling, ParsedRight
 from ipchain.rights.actions import HeldLicence, HeldPledge, Holding, Particulars
-from ipchain.rights.calendar import day_after, day_before
-from ipchain.rights.extracts import UNKNOWN_OFFICE
-from ipchain.rights.importing import find_covered_parts
-from ipchain.rights.law import OfficeLaw
-from ipchain.rights.legal_profile import Kind, collect_regions
-from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.rights.register_files.cells import name_right
-from ipchain.rights.register_files.records import EarlierFiling, ParsedRight
+from ipchain.rights.legal_effects.extracts import UNKNOWN_OFFICE
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase, State
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.calendar import day_after, day_before
+from ipchain.rights.office_law.law import OfficeLaw
+from ipchain.rights.office_law.legal_profile import Kind, collect_regions
+from ipchain.rights.prosecution.importing import find_covered_parts
 
 
 def name_imported_right(office: str, record: ParsedRight, number: str = "") -> RightId:

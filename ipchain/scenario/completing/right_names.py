@@ -5,8 +5,8 @@ from collections.abc import Callable
 from typing import Final
 
 from ipchain.rights.actions import Holding
-from ipchain.rights.earlier_marks import normalise_mark
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.prosecution.earlier_marks import normalise_mark
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.steps import Register
 from ipchain.sentences.clauses import MAX_ORDINAL, answer_clause, make_literal_clause

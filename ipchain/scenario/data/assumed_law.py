@@ -15,10 +15,10 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.calendar import add_term
-from ipchain.rights.clauses import EDITION_2027_08
-from ipchain.rights.legal_profile import UNCITED, Confidence, Kind, LegalProfile, Term
-from ipchain.rights.unknown_law import build_unknown_profile
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.clauses import EDITION_2027_08
+from ipchain.rights.office_law.legal_profile import UNCITED, Confidence, Kind, LegalProfile, Term
+from ipchain.rights.office_law.unknown_law import build_unknown_profile
 from ipchain.scenario.data.law_editions import (
     FactsByPath,
     find_uninstalled_corrections,

@@ -22,10 +22,10 @@ from unicodedata import normalize
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.suggestions import format_short_list
 from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
-from ipchain.rights.register_files.cells import require_intact_number, require_intact_text
-from ipchain.rights.register_files.dates import DateReader, infer_date_order
-from ipchain.rights.register_files.delimited import TableRow, read_table, split_header_words
-from ipchain.rights.register_files.records import InvalidField
+from ipchain.register_files.cells import require_intact_number, require_intact_text
+from ipchain.register_files.dates import DateReader, infer_date_order
+from ipchain.register_files.delimited import TableRow, read_table, split_header_words
+from ipchain.register_files.records import InvalidField
 from ipchain.scenario.sections.load_shape import DatedAct
 from ipchain.scenario.yaml import values
 

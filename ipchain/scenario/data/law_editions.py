@@ -24,7 +24,8 @@ import msgspec
 from ipchain.errors import ComputerError, UsageError
 from ipchain.foundation.names import OfficeId
 from ipchain.problems import Position, Problem, ScenarioError, Source, truncate
-from ipchain.rights.clauses import (
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law.clauses import (
     EDITION_2027,
     EDITIONS,
     ENTITLEMENT,
@@ -32,10 +33,9 @@ from ipchain.rights.clauses import (
     NEWEST_EDITION,
     NO_BORROWED_FACTS,
 )
-from ipchain.rights.law import parse_law_version
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import Confidence, Fact, LegalProfile
-from ipchain.rights.unknown_law import build_unknown_profile
+from ipchain.rights.office_law.law import parse_law_version
+from ipchain.rights.office_law.legal_profile import Confidence, Fact, LegalProfile
+from ipchain.rights.office_law.unknown_law import build_unknown_profile
 from ipchain.scenario.data.office_law import LAW_KEYS, is_new_in_2027, parse_legal_profile
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, list_offices_with_file, read_law_tree
 from ipchain.scenario.data.st3 import load_st3_offices

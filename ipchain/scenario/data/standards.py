@@ -15,8 +15,8 @@ from ipchain.foundation.structs import replaceable
 from ipchain.interop.record_form import RULES, CommonField, CommonModel
 from ipchain.interop.status import CommonStatus, StatusByLabel, StatusLabel, StatusTable
 from ipchain.problems import InvalidValue, Problem, ScenarioError, truncate
-from ipchain.rights.legal_profile import Confidence, Fact
-from ipchain.rights.lifecycle import State
+from ipchain.rights.life_cycles.lifecycle import State
+from ipchain.rights.office_law.legal_profile import Confidence, Fact
 from ipchain.scenario.files import find_shipped_folder
 from ipchain.scenario.yaml.forms import FACT_KEYS, Form, make_enum_parser, open_form
 from ipchain.scenario.yaml.tree import MapNode, read_tree

@@ -9,7 +9,7 @@ from functools import cache
 from typing import Final
 
 from ipchain.problems import InvalidValue
-from ipchain.rights.legal_profile import Effect, Kind, resolve_fact_path
+from ipchain.rights.office_law.legal_profile import Effect, Kind, resolve_fact_path
 from ipchain.scenario.completing.assumption_names import find_kind_in_path, state_fact
 from ipchain.scenario.completing.law_points import LawPoint, find_law_point, generalise_path, restrict_to_kind
 from ipchain.scenario.data.office_law import ALL_FACT_PATHS, find_fact_parser

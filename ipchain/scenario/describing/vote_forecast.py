@@ -51,7 +51,7 @@ from ipchain.governance.power import (
 from ipchain.governance.settings import parse_settings_change
 from ipchain.governance.tally import ChamberCount
 from ipchain.governance.voting_record import Poll
-from ipchain.rights.law import parse_law_version
+from ipchain.rights.office_law.law import parse_law_version
 from ipchain.scenario.checking.step_dates import estimate_step_dates, find_earliest_step_times, find_voting_days
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_duration, format_exact_share, format_voting_period, join_with_and

@@ -14,7 +14,7 @@ from ipchain.foundation.trace import CalendarJumped, EntryExecuted, Event, Liste
 from ipchain.office.disclosure import Disclosure as DisclosedText
 from ipchain.office.queries import Answer, ContentsCheck, ContentsQuery
 from ipchain.rights.actions import Action, HandOut, Publish
-from ipchain.rights.items import Deposited
+from ipchain.rights.records.items import Deposited
 from ipchain.scenario.driver.host import DriverHost
 from ipchain.scenario.driver.queries import (
     RETRY_AFTER_US,

@@ -22,15 +22,15 @@ from ipchain.foundation.trace import (
     RankShown,
     RegisterShown,
 )
-from ipchain.rights.accounts import DutyAccount
-from ipchain.rights.family import walk_family
-from ipchain.rights.holdings import NO_CLASS, list_holdings
-from ipchain.rights.items import Deposited
-from ipchain.rights.priority import find_missing_priority_fact
+from ipchain.rights.legal_effects.standing import find_known_rank_date
+from ipchain.rights.maintenance.accounts import DutyAccount
+from ipchain.rights.prosecution.priority import find_missing_priority_fact
+from ipchain.rights.records.family import walk_family
+from ipchain.rights.records.holdings import NO_CLASS, list_holdings
+from ipchain.rights.records.items import Deposited
+from ipchain.rights.records.settling import LifeCycleView
+from ipchain.rights.records.status import find_status
 from ipchain.rights.register import Registers
-from ipchain.rights.settling import LifeCycleView
-from ipchain.rights.standing import find_known_rank_date
-from ipchain.rights.status import find_status
 from ipchain.rights.view import RightView
 
 

@@ -6,8 +6,8 @@ from datetime import date
 from msgspec import Struct
 
 from ipchain.foundation.names import DAY, Micros, OfficeId
-from ipchain.rights.calendar import add_term
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.legal_profile import Term
 
 
 class ScriptedVotes(Struct):

@@ -3,7 +3,7 @@
 import re
 from dataclasses import replace
 
-from ipchain.rights.clauses import EDITIONS, FIRST_EDITION
+from ipchain.rights.office_law.clauses import EDITIONS, FIRST_EDITION
 from ipchain.scenario.files import (
     CodeAccess,
     ScenarioText,

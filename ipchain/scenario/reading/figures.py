@@ -9,7 +9,7 @@ from typing import Final
 
 from ipchain.foundation.names import DAY, HOUR, MILLISECOND, MINUTE, SECOND, YEAR, Micros
 from ipchain.governance.periods import count_months
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 from ipchain.sentences.amounts import LARGE_SIZES, format_count
 
 _TIME_UNITS: Final = ((HOUR, "h"), (MINUTE, "min"), (SECOND, "s"), (MILLISECOND, "ms"), (1, "us"))

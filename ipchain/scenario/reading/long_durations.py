@@ -6,7 +6,7 @@ duration: 12 years                  - ...
 """
 
 from ipchain.problems import InvalidValue
-from ipchain.rights.calendar import add_term
+from ipchain.rights.office_law.calendar import add_term
 from ipchain.scenario.model import DEFAULT_CALENDAR
 from ipchain.scenario.reading.bare_dates import start_calendar_in_time
 from ipchain.scenario.reading.edits import append_item, delete_entry

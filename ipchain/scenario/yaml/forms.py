@@ -13,7 +13,7 @@ from msgspec import Struct
 
 from ipchain.foundation.suggestions import did_you_mean
 from ipchain.problems import InvalidValue, Position, Problem, truncate
-from ipchain.rights.legal_profile import Confidence, Fact
+from ipchain.rights.office_law.legal_profile import Confidence, Fact
 from ipchain.scenario.yaml.tree import ListNode, MapNode, Node, ScalarNode
 from ipchain.scenario.yaml.values import parse_date, parse_free_text
 

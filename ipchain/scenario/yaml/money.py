@@ -10,7 +10,7 @@ from unicodedata import normalize
 
 from ipchain.foundation.suggestions import did_you_mean
 from ipchain.problems import InvalidValue, truncate
-from ipchain.rights.items import LARGEST_AMOUNT
+from ipchain.rights.records.items import LARGEST_AMOUNT
 
 
 class Money(NamedTuple):

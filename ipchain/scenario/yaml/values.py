@@ -18,7 +18,7 @@ from ipchain.foundation.suggestions import suggest_values
 from ipchain.governance.periods import MEAN_MONTH_US
 from ipchain.governance.voting_record import MAX_VOTING_PERIOD_US
 from ipchain.problems import InvalidValue, truncate
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 from ipchain.scenario.yaml.guard import (
     TYPOGRAPHIC_CHARACTERS,
     describe_typographic_character,

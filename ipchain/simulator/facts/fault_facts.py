@@ -20,7 +20,7 @@ from ipchain.foundation.trace import (
     OfficeStopped,
     StoreOpened,
 )
-from ipchain.rights import scope
+from ipchain.rights.legal_effects import scope
 from ipchain.simulator.facts.records import FaultSpan
 from ipchain.simulator.facts.request_facts import RequestFacts
 from ipchain.simulator.facts.trusted_events import TrustedEvents

@@ -8,10 +8,10 @@ from ipchain.analysis.checkers.entries import list_imported_holdings
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.ledger.transaction import decode_transaction
 from ipchain.rights.actions import Holding
-from ipchain.rights.importing import build_imported_part
-from ipchain.rights.law import build_office_law
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.parts import advance_part
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.prosecution.importing import build_imported_part
+from ipchain.rights.records.parts import advance_part
 from ipchain.scenario.model import Scenario
 
 

@@ -11,10 +11,10 @@ from msgspec.structs import replace
 
 from ipchain.foundation.names import Micros, OfficeId
 from ipchain.foundation.trace import EntryExecuted, ItemsShown, LifeShown
-from ipchain.rights.accounts import DutyAccount
-from ipchain.rights.notice import Notice
-from ipchain.rights.receipt import Receipt
-from ipchain.rights.right import Right
+from ipchain.rights.legal_effects.notice import Notice
+from ipchain.rights.maintenance.accounts import DutyAccount
+from ipchain.rights.records.receipt import Receipt
+from ipchain.rights.records.right import Right
 from ipchain.rights.view import OwnerCorrectionView
 from ipchain.simulator.facts.run_law import LegalState, RightChange
 

@@ -17,10 +17,10 @@ from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.foundation.names import OfficeId, PartyId
 from ipchain.foundation.trace import EntryExecuted
 from ipchain.rights import actions
-from ipchain.rights.clauses import OWN_TITLES
-from ipchain.rights.holdings import Holding, limit_holdings, list_holdings
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.recorded_act import RecordedAct
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law.clauses import OWN_TITLES
+from ipchain.rights.records.holdings import Holding, limit_holdings, list_holdings
+from ipchain.rights.records.recorded_act import RecordedAct
 from ipchain.scenario.checking.step_dates import find_latest_start_date
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.parts import build_neighbours

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from msgspec.structs import astuple
 
-from ipchain.rights.calendar import day_after
+from ipchain.rights.office_law.calendar import day_after
 from ipchain.rights.view import RightView
 
 

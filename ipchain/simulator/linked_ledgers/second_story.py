@@ -24,7 +24,7 @@ from ipchain.interop.link import Link
 from ipchain.interop.packets import Item, Packet, Reply, SharingPacket, Signers
 from ipchain.interop.proofs import PURPOSE, Proof
 from ipchain.ledger.merkle import MerkleLog
-from ipchain.rights.record_items import TITLE, decode_items, encode_items
+from ipchain.rights.linked_ledgers.record_items import TITLE, decode_items, encode_items
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import KeyFault
 

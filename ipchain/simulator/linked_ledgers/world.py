@@ -49,7 +49,7 @@ from ipchain.foundation.trace.events import SeenOnLedger
 from ipchain.identity.key_ring import KeyRing
 from ipchain.identity.keys import Verifier
 from ipchain.identity.purposes import KeyRole
-from ipchain.rights.items import format_deposit_record_name
+from ipchain.rights.records.items import format_deposit_record_name
 from ipchain.rights.view import RightView
 from ipchain.scenario.completing.guarantees import changes_keys
 from ipchain.scenario.driver.driver import ScenarioDriver

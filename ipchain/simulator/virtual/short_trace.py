@@ -17,7 +17,7 @@ from ipchain.foundation.trace import EntriesRepeated, EntryExecuted, Event, Trac
 from ipchain.foundation.trace.copies import FirstReports
 from ipchain.office.executed_block import BlockExecuted
 from ipchain.rights.actions import Extend
-from ipchain.rights.entry_reader import parse_entry
+from ipchain.rights.records.entry_reader import parse_entry
 from ipchain.scenario.model import Scenario
 
 _LOAD_VERBS: Final = frozenset({"register", "extend", "answer", "assign", "license", "renew"})

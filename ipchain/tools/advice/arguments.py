@@ -7,7 +7,7 @@ from cyclopts import Parameter
 
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.options import DEFAULT_OUTPUT, OutputOptions, RunsFolder, flag
-from ipchain.cli.report import Lang, Open
+from ipchain.cli.results.report import Lang, Open
 from ipchain.scenario.driver.gc_pause import gc_paused
 
 

@@ -9,14 +9,14 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from ipchain.cli.comparisons import build_cache_path, open_progress_display, print_tool_conclusion
 from ipchain.cli.deadline import treat_termination_as_interrupt
 from ipchain.cli.diagnostics import print_problems
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import OutputOptions, check_jobs, check_seed
-from ipchain.cli.printer import RunPrinter, print_kept_edits
-from ipchain.cli.report import try_open_in_browser
+from ipchain.cli.results.report import try_open_in_browser
+from ipchain.cli.running.comparisons import build_cache_path, open_progress_display, print_tool_conclusion
+from ipchain.cli.running.printer import RunPrinter, print_kept_edits
 from ipchain.problems import ScenarioError
 from ipchain.report.comparison.folder import save_comparison
 from ipchain.report.folder import PAGE, prepare_runs_folder, update_latest_link

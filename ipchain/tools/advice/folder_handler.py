@@ -7,7 +7,7 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
-from ipchain.cli.schema import DIALECT
+from ipchain.cli.authoring.schema import DIALECT
 from ipchain.cli.tool_inputs import FolderHandler
 from ipchain.report.answers.model import OutcomeDifference
 from ipchain.report.comparison.summary import ComparisonSummary

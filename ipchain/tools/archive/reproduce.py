@@ -17,8 +17,8 @@ from msgspec.structs import replace
 
 from ipchain.cli.exit_codes import Exit, pick_most_severe
 from ipchain.cli.messages import print_message
-from ipchain.cli.repeat import StoredRun
-from ipchain.cli.run_outcomes import RunBatch, RunSettings
+from ipchain.cli.running.repeat import StoredRun
+from ipchain.cli.running.run_outcomes import RunBatch, RunSettings
 from ipchain.cli.tool_inputs import ArchiveHandler
 from ipchain.errors import NothingToRun, UsageError
 from ipchain.problems import ScenarioError

@@ -11,8 +11,8 @@ import msgspec
 from ipchain.cli.exit_codes import Exit
 from ipchain.cli.json_output import print_json
 from ipchain.cli.options import OutputOptions
-from ipchain.cli.printer import RunPrinter
-from ipchain.cli.report import open_in_browser
+from ipchain.cli.results.report import open_in_browser
+from ipchain.cli.running.printer import RunPrinter
 from ipchain.errors import UsageError
 from ipchain.foundation.user_files import Output, check_outputs, recognise, write_files
 from ipchain.problems import truncate

@@ -18,12 +18,12 @@ from msgspec import UNSET, Meta, Struct
 
 from ipchain.foundation.names import OfficeId
 from ipchain.problems import truncate
-from ipchain.rights.action_fields import build_action, list_action_fields
 from ipchain.rights.actions import CORRECTABLE_FIELDS, VERBS, Action, Identified, RoyaltyTerms
 from ipchain.rights.acts import ACTS
-from ipchain.rights.items import CHALLENGE_GROUNDS, FEES, LARGEST_AMOUNT, ROYALTY
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.parts import ADVERTISE, GRANT, REFUSE
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.records.action_fields import build_action, list_action_fields
+from ipchain.rights.records.items import CHALLENGE_GROUNDS, FEES, LARGEST_AMOUNT, ROYALTY
+from ipchain.rights.records.parts import ADVERTISE, GRANT, REFUSE
 from ipchain.scenario.data.offices import ALL_INVENTED_CODES, list_real_offices
 from ipchain.scenario.yaml.money import CURRENCIES
 from ipchain.sentences.reasons import REGISTER_REASONS

@@ -6,9 +6,9 @@ from pathlib import Path
 from typing import Annotated, Final
 
 from ipchain.cli.exit_codes import Exit
-from ipchain.cli.hangup import survive_hangup
+from ipchain.cli.offices.hangup import survive_hangup
+from ipchain.cli.offices.running_office import Data, Folder, Running, parse_office_code, resolve_data_folder
 from ipchain.cli.options import RequireToken, flag
-from ipchain.cli.running_office import Data, Folder, Running, parse_office_code, resolve_data_folder
 from ipchain.errors import ComputerError, UsageError, require_posix
 from ipchain.node.local_network.gateways import LOOPBACK, TOKEN_FILE, publish_address, require_gateway_extra
 from ipchain.node.log import LogStream

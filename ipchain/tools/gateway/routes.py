@@ -30,10 +30,10 @@ from ipchain.node.status_page import describe_health_problem
 from ipchain.office.mempool import MAX_BODY_BYTES
 from ipchain.office.state import is_entry_for_request
 from ipchain.problems import truncate
+from ipchain.register_files.st96 import export_st96
 from ipchain.rights.actions import VERBS, Identified
-from ipchain.rights.clauses import CONTRACT_ONCE, EDITION_2027_05
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.register_files.st96 import export_st96
+from ipchain.rights.office_law.clauses import CONTRACT_ONCE, EDITION_2027_05
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.tools.gateway.acts import Day, build_pattern_type, parse_act
 from ipchain.tools.gateway.answers import Block, Blocks, Entry, Right, Rights, Status
 from ipchain.tools.gateway.certificates import CERTIFICATE_HEADERS, describe_certificate

@@ -7,8 +7,8 @@ from typing import Annotated, Literal
 from cyclopts import App, Parameter
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.offices.running_office import Folder, parse_office_code, resolve_data_folder
 from ipchain.cli.options import flag
-from ipchain.cli.running_office import Folder, parse_office_code, resolve_data_folder
 from ipchain.errors import UsageError
 from ipchain.node.keys.key_file import find_keys_owner
 from ipchain.node.local_network.state import STATE_FILE

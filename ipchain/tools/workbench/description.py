@@ -10,8 +10,8 @@ from typing import Final, assert_never, get_args
 import msgspec
 from msgspec.structs import replace
 
+from ipchain.register_files.records import DATA_SUFFIXES
 from ipchain.report.measures import Topic, get_topic_label
-from ipchain.rights.register_files.records import DATA_SUFFIXES
 from ipchain.scenario.checking.references import VERBS_OF_NAMED_STEP
 from ipchain.scenario.completing.country_names import find_country_name
 from ipchain.scenario.data.offices import (

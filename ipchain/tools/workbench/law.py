@@ -11,8 +11,8 @@ from ipchain.report.answers.law_questions import can_assume
 from ipchain.report.answers.model import QuestionReply
 from ipchain.report.answers.short import format_heading
 from ipchain.report.answers.used_law import UsedFact, list_used_facts
-from ipchain.rights.legal_effect import COUNTS_AS_NOTICE, COUNTS_AS_RECORDAL
-from ipchain.rights.legal_profile import Confidence, Kind
+from ipchain.rights.legal_effects.legal_effect import COUNTS_AS_NOTICE, COUNTS_AS_RECORDAL
+from ipchain.rights.office_law.legal_profile import Confidence, Kind
 from ipchain.scenario.checking.unused_facts import explain_unused_fact
 from ipchain.scenario.completing.law_points import LawPoint, find_law_point, generalise_path, list_point_paths
 from ipchain.scenario.data.assumed_law import ALL_OFFICES

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from ipchain.analysis.checkers.second_reading.legal_days import add_term
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 from ipchain.rights.replica import executor
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from ipchain.analysis.checkers.second_reading.shares import are_shares_complete, sum_shares_by_party
 from ipchain.analysis.checkers.second_reading.title import OneOwner
-from ipchain.rights.title import build_sole_title, transfer_share
+from ipchain.rights.records.title import build_sole_title, transfer_share
 from tests.support.checkers.made_events import AURORA, BOREALIS, HALVES, executed, filing, licence, sale, tally_of
 
 FILED = executed(filing(), AURORA)

@@ -4,7 +4,8 @@ import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.trace import EntryExecuted
-from ipchain.rights import contracts, dealing, payments
+from ipchain.rights.dealings import contracts, dealing
+from ipchain.rights.maintenance import payments
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
 from ipchain.tools.search.fuzz.campaign import play_alone

@@ -9,9 +9,10 @@ from ipchain.analysis.checkers.second_reading import refusals, tracker
 from ipchain.analysis.checkers.second_reading.record import RecordBook
 from ipchain.analysis.checkers.second_reading.title import OneOwner
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.rights import actions, dealing
+from ipchain.rights import actions
+from ipchain.rights.dealings import dealing
+from ipchain.rights.records.ruling import Refused
 from ipchain.rights.replica import judging
-from ipchain.rights.ruling import Refused
 from ipchain.scenario.loader import load, parse
 from ipchain.sentences.catalogue import parse_language
 from ipchain.simulator.runner import run

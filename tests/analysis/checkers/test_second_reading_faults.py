@@ -4,10 +4,11 @@ import pytest
 from msgspec.structs import replace
 
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.rights import clauses, restoration
-from ipchain.rights.law import KindLaw, OfficeLaw
+from ipchain.rights.maintenance import restoration
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.law import KindLaw, OfficeLaw
+from ipchain.rights.records.right import Right
 from ipchain.rights.replica import executor, rule_queries
-from ipchain.rights.right import Right
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
 

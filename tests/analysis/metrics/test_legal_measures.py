@@ -17,8 +17,8 @@ from ipchain.foundation.trace import DealAnnounced, EffectShown, EntryExecuted, 
 from ipchain.ledger.transaction import Transaction
 from ipchain.report.data.run import collect_run_data
 from ipchain.rights.actions import License, Register, encode_action
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.legal_profile import DatedBy
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.legal_profile import DatedBy
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run

@@ -21,7 +21,7 @@ from ipchain.analysis.metrics import (
 from ipchain.analysis.metrics.final_ledger import FinalLedger
 from ipchain.foundation.trace import Requested
 from ipchain.report.answers.replies import reply_to
-from ipchain.rights import rival_licences, scope_of_effects
+from ipchain.rights.legal_effects import rival_licences, scope_of_effects
 from ipchain.scenario.sections.metric_words import OUTCOME_METRICS
 from ipchain.scenario.sections.questions import Question
 from ipchain.simulator import runner

@@ -14,7 +14,7 @@ from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.report.terminal.answer import format_answer_section, format_explained_question
 from ipchain.report.terminal.facts import format_facts
 from ipchain.report.terminal.printable import PrintableRun
-from ipchain.rights.legal_effect import EFFECT_REASONS
+from ipchain.rights.legal_effects.legal_effect import EFFECT_REASONS
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import load_section

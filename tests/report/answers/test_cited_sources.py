@@ -8,8 +8,8 @@ import pytest
 
 from ipchain.report.answers.grounds import find_traced_facts
 from ipchain.report.answers.replies import reply_to
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.legal_profile import Confidence
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.legal_profile import Confidence
 from ipchain.scenario.loading.questions import build_question
 from ipchain.sentences.sentence import iter_clauses
 from ipchain.simulator.facts.run_facts import RunFacts

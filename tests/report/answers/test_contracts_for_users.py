@@ -12,7 +12,7 @@ from ipchain.analysis.metrics.final_ledger import FinalLedger
 from ipchain.analysis.metrics.law_at_end import LawAtEnd
 from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
 from ipchain.analysis.metrics.transactions import group_requests
-from ipchain.cli.check import check
+from ipchain.cli.authoring.check import check
 from ipchain.cli.exit_codes import Exit
 from ipchain.interop.certificate_file import format_certificate
 from ipchain.interop.consortium_keys import format_keys_file

@@ -10,7 +10,7 @@ from ipchain.problems import InvalidValue
 from ipchain.report.answers.law_questions import list_replies
 from ipchain.report.document.terminal_layout import lay_out_block
 from ipchain.report.terminal.answer import format_explained_question
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.completing.law_points import find_law_point, restrict_to_kind
 from ipchain.scenario.data.office_law import ALL_FACT_PATHS
 from ipchain.sentences.catalogue import load_section

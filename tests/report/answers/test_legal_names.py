@@ -10,8 +10,8 @@ from ipchain.report.answers.refusals import describe_refusal_reason
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.answers.statements import state_answer
 from ipchain.report.answers.states import describe_right_state, list_parts_ended_with_basis
-from ipchain.rights.legal_effect import EFFECT_REASONS
-from ipchain.rights.reasons import REASONS
+from ipchain.rights.legal_effects.legal_effect import EFFECT_REASONS
+from ipchain.rights.office_law.reasons import REASONS
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.loading.questions import build_question
 from ipchain.sentences.catalogue import load_section

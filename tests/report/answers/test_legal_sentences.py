@@ -16,8 +16,8 @@ from ipchain.report.answers.replies import reply_to
 from ipchain.report.data import interop
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.ruling import Refused
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.records.ruling import Refused
 from ipchain.scenario.checking.left_out import LAW_SIMPLIFICATIONS, describe_law_simplifications
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import examine, load, parse
@@ -603,7 +603,9 @@ def test_the_load_counts_in_the_replay_where_it_moves_the_day_of_a_step_that_wai
 
 def test_a_run_that_cannot_be_judged_again_gets_no_legal_claim(monkeypatch):
     result = played(story(licence()))
-    monkeypatch.setattr("ipchain.rights.dealing._check_recordable", lambda *_: Refused("licence-not-recordable"))
+    monkeypatch.setattr(
+        "ipchain.rights.dealings.dealing._check_recordable", lambda *_: Refused("licence-not-recordable")
+    )
     assert build_answer(RunFacts(result)).law.en == wording("answer.law-not-known").capitalize() + "."
 
 

@@ -12,8 +12,8 @@ import pytest
 import ipchain
 from ipchain.office.ledger_doubts import LedgerDoubts
 from ipchain.report.answers.queries import format_response_as_data
-from ipchain.rights import doubtful_owners, doubtful_terms, extracts, scope, standing
-from ipchain.rights.legal_effect import EFFECT_REASONS, END_REASONS, FLAWS
+from ipchain.rights.legal_effects import doubtful_owners, doubtful_terms, extracts, scope, standing
+from ipchain.rights.legal_effects.legal_effect import EFFECT_REASONS, END_REASONS, FLAWS
 from tests.support.answers.output_readings import Readings, table
 from tests.support.paths import ROOT
 from tests.support.wording.sentences import wording

@@ -5,8 +5,9 @@ from collections import Counter
 import pytest
 import yaml
 
-from ipchain.rights import chain_of_title, legal_effect, right
-from ipchain.rights.dealing_law import find_effect_rule
+from ipchain.rights.legal_effects import chain_of_title, legal_effect
+from ipchain.rights.legal_effects.dealing_law import find_effect_rule
+from ipchain.rights.records import right
 from ipchain.scenario.files import list_shipped_cases
 from tests.support.answers.drawn_stories import played
 from tests.support.answers.legal_properties import falsehoods_in

@@ -17,7 +17,7 @@ from ipchain.cli.app import main
 from ipchain.problems import ScenarioError
 from ipchain.report.answers.replies import reply_to
 from ipchain.report.register_tables import build_rights_table
-from ipchain.rights.lifecycle import PHASE, Phase, State
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase, State
 from ipchain.scenario.loader import load
 from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.scenario.sections.questions import Question

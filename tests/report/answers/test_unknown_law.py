@@ -7,9 +7,9 @@ import pytest
 
 import ipchain
 from ipchain.report.answers.compose import build_answer
-from ipchain.rights import legal_effect
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.legal_effect import LegalEffect
+from ipchain.rights.legal_effects import legal_effect
+from ipchain.rights.legal_effects.legal_effect import LegalEffect
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.scenario.checking.limits import list_validator_delays
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.offices import list_offices_with_file, list_real_offices, load_profile

@@ -15,8 +15,8 @@ from ipchain.report.data.story import localize_reason
 from ipchain.report.page import legal
 from ipchain.report.page.render import render_run_page
 from ipchain.report.page.words import Localizer
-from ipchain.rights.legal_effect import Dealing, RecordalRoute, find_legal_effect
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.legal_effects.legal_effect import Dealing, RecordalRoute, find_legal_effect
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.loader import load
 from ipchain.sentences.reasons import REGISTER_REASONS

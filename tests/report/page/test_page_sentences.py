@@ -26,15 +26,15 @@ from ipchain.report.page.render import render_run_page
 from ipchain.report.page.words import Localizer
 from ipchain.report.summary import CheckVerdictName, RunVerdictName
 from ipchain.report.timeline.conditions import CONDITIONS
-from ipchain.rights import clauses
 from ipchain.rights.acts import ACTS
-from ipchain.rights.doubtful_owners import SALE_BARRED
-from ipchain.rights.doubtful_terms import DOUBTS_ON_TERM
-from ipchain.rights.legal_effect import EFFECT_REASONS, Standing, Validity
-from ipchain.rights.legal_profile import Confidence, Effect, Kind, OppositionMode, OptOut
-from ipchain.rights.lifecycle import State
-from ipchain.rights.scope import DEALINGS_NOT_SHARED
-from ipchain.rights.standing import TERM_OVER, UNDATED
+from ipchain.rights.legal_effects.doubtful_owners import SALE_BARRED
+from ipchain.rights.legal_effects.doubtful_terms import DOUBTS_ON_TERM
+from ipchain.rights.legal_effects.legal_effect import EFFECT_REASONS, Standing, Validity
+from ipchain.rights.legal_effects.scope import DEALINGS_NOT_SHARED
+from ipchain.rights.legal_effects.standing import TERM_OVER, UNDATED
+from ipchain.rights.life_cycles.lifecycle import State
+from ipchain.rights.office_law import clauses
+from ipchain.rights.office_law.legal_profile import Confidence, Effect, Kind, OppositionMode, OptOut
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.sections.faults import FAULT_DECLARATIONS, KeyEvent
 from ipchain.scenario.sections.metric_words import METRICS, OUTCOME_VERBS

@@ -9,7 +9,7 @@ from ipchain.cli.exit_codes import Exit
 from ipchain.foundation.trace import ContentsTried, ItemsCopied, StepDecided
 from ipchain.interop.publishing import Publisher
 from ipchain.office import disclosure
-from ipchain.rights.deposits import DepositStore
+from ipchain.rights.evidence.deposits import DepositStore
 from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.loader import parse
 from tests.support.wording.sentences import pattern

@@ -8,7 +8,7 @@ from ipchain.foundation.trace import ContentsTried, StepDecided
 from ipchain.identity.confidential import SealedContents
 from ipchain.node.recording import SUFFIX
 from ipchain.node.replay import replay
-from ipchain.rights.confidential_action import find_confidential_contents
+from ipchain.rights.records.confidential_action import find_confidential_contents
 from ipchain.scenario.loader import load
 from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
 from ipchain.simulator.live.in_process.world import InProcessWorld

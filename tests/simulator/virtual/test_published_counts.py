@@ -17,7 +17,7 @@ from ipchain.consensus.raft.settings import RaftSettings
 from ipchain.consensus.tendermint.settings import TendermintSettings
 from ipchain.foundation.names import MILLISECOND, SECOND, PartyId, RightId
 from ipchain.foundation.trace import BlockCommitted, Sent
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.sections.steps import Register, Step
 from ipchain.simulator.generated_scenarios import build_uniform_network, generate_office_codes, generate_scenario
 from ipchain.simulator.virtual.world import SimulatedWorld

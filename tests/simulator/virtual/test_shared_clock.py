@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 
 from ipchain.foundation.names import SECOND
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 from ipchain.scenario.driver.run_calendar import RunCalendar
 from ipchain.scenario.loader import load
 from ipchain.scenario.sections.faults import Busy, DiskFault, Partition, TargetRole

@@ -17,7 +17,7 @@ import msgspec
 
 from ipchain.api.moment import Moment, SharedExecutions
 from ipchain.api.right import right_of
-from ipchain.cli.showing import _describe_right
+from ipchain.cli.offices.showing import _describe_right
 from ipchain.node.control_readings import build_right_reply
 from ipchain.report.answers.compose import build_draft
 from ipchain.report.answers.replies import reply_to
@@ -26,7 +26,7 @@ from ipchain.report.data.rights import gather_rights
 from ipchain.report.data.story import Story, _list_steps
 from ipchain.report.export import build_st96_export
 from ipchain.report.register_tables import build_licences_table, build_rights_table
-from ipchain.rights.legal_effect import OVERTURNED
+from ipchain.rights.legal_effects.legal_effect import OVERTURNED
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.loading.questions import build_question
 from ipchain.simulator.facts.run_facts import RunFacts

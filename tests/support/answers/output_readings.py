@@ -13,17 +13,17 @@ from ipchain.analysis.checkers import judge
 from ipchain.analysis.checkers.expectations.within_scope import find_scope, keep_within_scope
 from ipchain.api.export import table
 from ipchain.api.moment import locate_offices
-from ipchain.cli.showing import _describe_right
+from ipchain.cli.offices.showing import _describe_right
 from ipchain.errors import UsageError
 from ipchain.interop.certificate_file import build_extract
 from ipchain.node.control_readings import build_right_reply
+from ipchain.register_files import st96
 from ipchain.report.answers.queries import format_response_as_data
 from ipchain.report.data.legal import gather_legal
 from ipchain.report.effect_summary import get_outcomes
 from ipchain.report.final_rights import _gather_right
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU, classify_standing
-from ipchain.rights.lifecycle import PHASE, Phase, State
-from ipchain.rights.register_files import st96
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU, classify_standing
+from ipchain.rights.life_cycles.lifecycle import PHASE, Phase, State
 from ipchain.scenario.completing.display_names import DisplayNames
 from ipchain.scenario.sections.expectations import AtEnd, Expectation
 from ipchain.scenario.sections.law_expectations import LegalEffect

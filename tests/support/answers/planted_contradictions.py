@@ -7,11 +7,11 @@ from unittest.mock import patch
 from msgspec.structs import replace
 
 from ipchain.node import control_readings
+from ipchain.register_files import st96
 from ipchain.report.answers import division_labels
 from ipchain.report.data import rights as report_rights
-from ipchain.rights import recorded_dealings
-from ipchain.rights.register_files import st96
-from ipchain.rights.status import find_status
+from ipchain.rights.legal_effects import recorded_dealings
+from ipchain.rights.records.status import find_status
 from ipchain.sentences.clauses import question_clause
 from ipchain.simulator.facts import run_law
 from tests.support.answers.dealing_stories import draw_dealing_story

@@ -2,8 +2,8 @@
 
 from msgspec.structs import replace
 
-from ipchain.rights import across_divisions, contracts
 from ipchain.rights.actions import Assign, License, Pay
+from ipchain.rights.dealings import across_divisions, contracts
 from ipchain.scenario.driver.client_retries import ClientRetries
 from tests.support.mutants.mutant import Mutant, around, put
 

@@ -31,7 +31,9 @@ from ipchain.interop import proofs
 from ipchain.interop.exchange import RecordExchange
 from ipchain.interop.inbox import Inbox
 from ipchain.interop.outbox import Outbox
-from ipchain.rights import dealing, deposits, duties, interests, royalties
+from ipchain.rights.dealings import dealing, interests, royalties
+from ipchain.rights.evidence import deposits
+from ipchain.rights.maintenance import duties
 from ipchain.tools.search.fuzz.campaign import play, schedule_of
 from tests.support.mutants.mutant import own_edit
 from tests.support.mutants.tuning_mutants import EARLIER

@@ -11,26 +11,14 @@ import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.office import disclosure
-from ipchain.rights import (
-    certificates,
-    challenges,
-    dealing,
-    deposits,
-    duties,
-    entry_reader,
-    interests,
-    law,
-    maintenance,
-    parts,
-    periods,
-    priority,
-    ranking,
-    restoration,
-    right,
-    routes,
-    royalties,
-)
-from ipchain.rights.clauses import CHALLENGES
+from ipchain.rights.dealings import dealing, interests, royalties
+from ipchain.rights.evidence import certificates, deposits
+from ipchain.rights.legal_effects import ranking
+from ipchain.rights.maintenance import duties, maintenance, restoration
+from ipchain.rights.office_law import law
+from ipchain.rights.office_law.clauses import CHALLENGES
+from ipchain.rights.prosecution import challenges, priority, routes
+from ipchain.rights.records import entry_reader, parts, periods, right
 from ipchain.scenario.files import list_shipped_cases
 from ipchain.scenario.loader import load
 from ipchain.simulator.runner import run

@@ -8,7 +8,9 @@ from ipchain.consensus.pbft.normal_case import NormalCase
 from ipchain.consensus.raft.progress import Leadership
 from ipchain.office.adversary.byzantine_office import ByzantineOffice
 from ipchain.office.relay import RelayBatcher
-from ipchain.rights import challenges, judge, ranking, routes
+from ipchain.rights import judge
+from ipchain.rights.legal_effects import ranking
+from ipchain.rights.prosecution import challenges, routes
 from ipchain.scenario.driver.new_store import StoreReplacement
 from ipchain.scenario.driver.queries import VoucherRound
 from ipchain.simulator.linked_ledgers.block_order import BlockEventOrderer

@@ -2,9 +2,10 @@
 
 from msgspec.structs import replace
 
-from ipchain.rights import across_divisions, contract_matching, dealing, own_register, resolved_scope, royalties
 from ipchain.rights.actions import License, Record
-from ipchain.rights.ruling import Refused
+from ipchain.rights.dealings import across_divisions, contract_matching, dealing, resolved_scope, royalties
+from ipchain.rights.records.ruling import Refused
+from ipchain.rights.separate_registers import own_register
 from tests.support.mutants.mutant import Mutant, around, everywhere, put
 
 

@@ -13,7 +13,9 @@ from ipchain.consensus.tendermint import certificates, recovery
 from ipchain.interop import proofs
 from ipchain.interop.following import DecisionFollower
 from ipchain.interop.inbox import Inbox
-from ipchain.rights import dealing, interests, licences, maintenance, royalties, title
+from ipchain.rights.dealings import dealing, interests, royalties
+from ipchain.rights.maintenance import maintenance
+from ipchain.rights.records import licences, title
 from tests.support.mutants.mutant import own_edit
 
 EARLIER = (

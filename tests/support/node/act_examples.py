@@ -1,6 +1,6 @@
 """A valid value for every field of every act."""
 
-from ipchain.rights.action_fields import list_action_fields
+from ipchain.rights.records.action_fields import list_action_fields
 
 SPECIAL = {
     "kind": ("design", "design"),

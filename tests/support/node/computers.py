@@ -22,7 +22,7 @@ from unittest.mock import patch
 from aiomqtt import MqttError
 from nacl.exceptions import BadSignatureError
 
-from ipchain.cli import node_run
+from ipchain.cli.offices import node_run
 from ipchain.errors import ComputerError
 from ipchain.node.broker.address import parse_broker_address
 from ipchain.node.clock import RunClock

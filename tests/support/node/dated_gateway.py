@@ -6,7 +6,7 @@ import json
 from contextlib import redirect_stdout
 from datetime import date
 
-from ipchain.cli.filing import parse_action, submit_request
+from ipchain.cli.offices.filing import parse_action, submit_request
 from tests.support.node.node_network import until
 
 

@@ -21,7 +21,15 @@ from itertools import cycle
 from pathlib import Path
 from tempfile import TemporaryFile
 
-PRELOADED = ("app", "consortium", "filing", "key_changes", "node", "node_run", "replay")
+PRELOADED = (
+    "app",
+    "offices.consortium",
+    "offices.filing",
+    "offices.key_changes",
+    "offices.node",
+    "offices.node_run",
+    "offices.replay",
+)
 """Of `ipchain.cli`. A command imports whatever else it needs."""
 
 READ_AT_START = ("PYTHON", "LANG", "LC_", "TZ")

@@ -7,10 +7,10 @@ from datetime import timedelta
 
 import msgspec
 
-from ipchain.rights.effect_events import build_effect_event
-from ipchain.rights.law import build_office_law
-from ipchain.rights.periods import find_opposition_period, find_priority_period, find_renewal_period
-from ipchain.rights.scope import find_treaty_limit
+from ipchain.rights.legal_effects.effect_events import build_effect_event
+from ipchain.rights.legal_effects.scope import find_treaty_limit
+from ipchain.rights.office_law.law import build_office_law
+from ipchain.rights.records.periods import find_opposition_period, find_priority_period, find_renewal_period
 from ipchain.scenario.driver.register_events import build_duty_event, build_items_event, build_life_cycle_event
 from ipchain.version import VERSION
 

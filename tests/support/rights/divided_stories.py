@@ -3,8 +3,8 @@
 A refused step names its reason after an arrow.
 """
 
-from ipchain.rights.family import walk_family
-from ipchain.rights.holdings import list_holdings
+from ipchain.rights.records.family import walk_family
+from ipchain.rights.records.holdings import list_holdings
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
 from ipchain.tools.search.fuzz.law import build_law_checkers, execute_story

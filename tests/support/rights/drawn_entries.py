@@ -21,9 +21,9 @@ from ipchain.rights.actions import (
     Surrender,
     Unfreeze,
 )
-from ipchain.rights.law import LIFE_CYCLE_TABLES, build_office_law
-from ipchain.rights.legal_profile import OppositionMode, Term
-from ipchain.rights.lifecycle import DATE_DRIVEN_EVENTS, Event, State
+from ipchain.rights.life_cycles.lifecycle import DATE_DRIVEN_EVENTS, Event, State
+from ipchain.rights.office_law.law import LIFE_CYCLE_TABLES, build_office_law
+from ipchain.rights.office_law.legal_profile import OppositionMode, Term
 from tests.support.rights.rights_harness import RightsHarness, filing, licence, profile, sale
 
 OFFICES = ("EM", "CH", "RU", "AU")

@@ -5,7 +5,7 @@ import json
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.trace import EntryExecuted, StepDecided
-from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
 from tests.support.rights.rights_stories import act, filed

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from ipchain.foundation.encoding import encode
 from ipchain.rights.actions import Decide, Extend, HandOver, Oppose, Received, Renew, Surrender, encode_action
-from ipchain.rights.legal_profile import DatedBy, Kind, MadridRules, OppositionMode, Term, TermStart
+from ipchain.rights.office_law.legal_profile import DatedBy, Kind, MadridRules, OppositionMode, Term, TermStart
 from tests.support.rights.rights_harness import RightsHarness, fact, filing, licence, profile, sale
 
 TUESDAY = date(2026, 1, 13)

@@ -17,9 +17,9 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from pathlib import Path
 
-from ipchain.rights.calendar import add_term
-from ipchain.rights.legal_profile import Term
-from ipchain.rights.status import find_status
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.legal_profile import Term
+from ipchain.rights.records.status import find_status
 from ipchain.scenario.loader import parse
 from ipchain.scenario.standalone_registers import StandaloneRegisters
 

@@ -8,17 +8,17 @@ from io import StringIO
 from msgspec.structs import replace
 
 import ipchain
-from ipchain.cli import node_import
+from ipchain.cli.offices import node_import
 from ipchain.foundation.random_streams import RandomStream
 from ipchain.office.import_entries import build_designated_part, pack_entries
-from ipchain.rights.clauses import NEWEST_EDITION
-from ipchain.rights.law import build_office_laws
-from ipchain.rights.lifecycle import Phase
-from ipchain.rights.register_files.cells import normalise_number_for_name
-from ipchain.rights.register_files.plain_table import format_plain_table
-from ipchain.rights.register_files.reading import read_register
-from ipchain.rights.register_files.records import EarlierFiling, Hints, ImportResult, Licence, ParsedRight, Pledge
-from ipchain.rights.register_files.st96 import assign_export_numbers, export_st96, find_export_losses
+from ipchain.register_files.cells import normalise_number_for_name
+from ipchain.register_files.plain_table import format_plain_table
+from ipchain.register_files.reading import read_register
+from ipchain.register_files.records import EarlierFiling, Hints, ImportResult, Licence, ParsedRight, Pledge
+from ipchain.register_files.st96 import assign_export_numbers, export_st96, find_export_losses
+from ipchain.rights.life_cycles.lifecycle import Phase
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.law import build_office_laws
 from ipchain.scenario.completing.imported_names import convert_records, describe_omissions, name_imported_right
 from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.simulator.facts.run_facts import RunFacts

@@ -4,7 +4,7 @@ import json
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.trace import ItemsShown, StepDecided
-from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.scenario.data.office_law import FACT_PATHS
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run

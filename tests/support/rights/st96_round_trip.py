@@ -4,14 +4,14 @@ import re
 from collections import Counter
 
 from ipchain.foundation.random_streams import RandomStream
+from ipchain.register_files.reading import read_register
+from ipchain.register_files.records import Hints
+from ipchain.register_files.st96 import assign_export_numbers, export_st96, find_export_losses
 from ipchain.rights.actions import Challenge, Decide, Discharge, EndLicence, Freeze, Grant, Pledge, Seize
-from ipchain.rights.importing import build_imported_part
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.lifecycle import Phase
-from ipchain.rights.parts import advance_part
-from ipchain.rights.register_files.reading import read_register
-from ipchain.rights.register_files.records import Hints
-from ipchain.rights.register_files.st96 import assign_export_numbers, export_st96, find_export_losses
+from ipchain.rights.life_cycles.lifecycle import Phase
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.prosecution.importing import build_imported_part
+from ipchain.rights.records.parts import advance_part
 from ipchain.scenario.completing.imported_names import build_holding
 from tests.support.rights.periods_harness import consortium, drawn_entry
 from tests.support.rights.rights_harness import filing, licence, sale

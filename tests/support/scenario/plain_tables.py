@@ -7,11 +7,11 @@ from datetime import date
 
 from msgspec.structs import replace
 
-from ipchain.rights.law import build_office_law
-from ipchain.rights.register_files.reading import read_register
-from ipchain.rights.register_files.records import (
+from ipchain.register_files.reading import read_register
+from ipchain.register_files.records import (
     Hints,
 )
+from ipchain.rights.office_law.law import build_office_law
 from ipchain.scenario.data.offices import load_profile
 from tests.support.scenario.register_files import TODAY
 

@@ -6,10 +6,10 @@ import zipfile
 from datetime import date
 from xml.sax.saxutils import escape
 
-from ipchain.rights.law import build_office_law
-from ipchain.rights.register_files.reading import read_register
-from ipchain.rights.register_files.records import Hints, UnreadableRegister
-from ipchain.rights.register_files.tables import KIND_REMEDY
+from ipchain.register_files.reading import read_register
+from ipchain.register_files.records import Hints, UnreadableRegister
+from ipchain.register_files.tables import KIND_REMEDY
+from ipchain.rights.office_law.law import build_office_law
 from ipchain.scenario.data.offices import load_profile
 
 TODAY = date(2026, 12, 1)

@@ -15,7 +15,7 @@ from ipchain.foundation.trace import (
 )
 from ipchain.ledger.transaction import decode_transaction
 from ipchain.office.new_day import NEW_DAY
-from ipchain.rights.confidential_action import decode_confidential_action
+from ipchain.rights.records.confidential_action import decode_confidential_action
 from ipchain.simulator.runner import run
 from tests.support.paths import ROOT
 

@@ -11,7 +11,7 @@ from pathlib import Path
 from unittest import mock
 
 from ipchain.cli.app import main
-from ipchain.rights.clauses import NEWEST_EDITION
+from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.version import VERSION
 from tests.support.paths import ROOT
 from tests.support.requirements import default_environment

@@ -8,7 +8,7 @@ import pytest
 from msgspec.structs import replace
 
 from ipchain.report.tables import Column, Table, encode_tsv
-from ipchain.rights import ranking
+from ipchain.rights.legal_effects import ranking
 from ipchain.sentences.catalogue import LANGUAGES, load_section
 from ipchain.tools.findings.harmonisation.scenarios import list_table_offices
 from ipchain.tools.findings.harmonisation.search import Cell, Trial, compute_shipped_table, compute_table

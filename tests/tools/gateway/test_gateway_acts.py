@@ -5,7 +5,7 @@ import json
 import pytest
 from jsonschema import Draft202012Validator
 
-from ipchain.cli.filing import parse_action
+from ipchain.cli.offices.filing import parse_action
 from ipchain.rights.actions import VERBS
 from ipchain.tools.gateway.acts import parse_act
 from ipchain.tools.gateway.openapi import openapi

@@ -20,7 +20,7 @@ from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.listening import raise_open_file_limit
 from ipchain.office.confidential_request import confidential_request, deposit_request
 from ipchain.office.obligations import format_answer_reference
-from ipchain.rights.packed_store import MIN_UNPACKED_RIGHTS
+from ipchain.rights.replica.packed_store import MIN_UNPACKED_RIGHTS
 from ipchain.tools.gateway.link import OfficeConnection, wait_for_blocks
 from ipchain.tools.gateway.page import MAX_SEARCH_RESULTS
 from ipchain.tools.gateway.server import MAX_CONNECTIONS, MAX_HEAD_BYTES, MAX_OPEN, Gateway

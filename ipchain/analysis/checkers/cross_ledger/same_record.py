@@ -24,7 +24,7 @@ from ipchain.foundation.trace import (
     OnLedger,
     RecordShown,
 )
-from ipchain.rights.record_items import get_share_group
+from ipchain.rights.linked_ledgers.record_items import get_share_group
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.ledgers import LedgerLink
 

@@ -8,7 +8,8 @@ An act's *coverage* is the share of the offices concerned at which it binds thir
 office is stopped, because the act may concern that office. Its *gap* at an office is the number of days from the
 contract until it binds third parties there.
 
-The rules are in `ipchain.rights.legal_effect`, `ipchain.rights.settling` and `ipchain.identity.confidential`.
+The rules are in `ipchain.rights.legal_effects.legal_effect`, `ipchain.rights.records.settling` and
+`ipchain.identity.confidential`.
 """
 
 from collections.abc import Iterable, Iterator
@@ -42,8 +43,8 @@ from ipchain.foundation.trace import (
     RunEnded,
     StepDecided,
 )
-from ipchain.rights.items import ROYALTY
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.records.items import ROYALTY
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.figures import format_exact_share
 from ipchain.scenario.sections.expectations import Expectation
@@ -468,7 +469,7 @@ class AmountOwedChecker:
 class StatusSettlementChecker:
     """Checks how many days after filing a right's status is settled at each office (`LifeShown`).
 
-    `ipchain.rights.settling` defines when a status is settled. At the offices in `open_at`, it must not be yet.
+    `ipchain.rights.records.settling` defines when a status is settled. At the offices in `open_at`, it must not be yet.
     A divided right is settled at an office when its last division there is.
     """
 

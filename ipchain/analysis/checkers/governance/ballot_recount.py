@@ -55,7 +55,7 @@ from ipchain.governance.periods import NO_DATES, LedgerCalendar
 from ipchain.governance.plugin_rule import PluginRule
 from ipchain.ledger.transaction import decode_transaction
 from ipchain.office.endorsements import REFOUND, Refounding
-from ipchain.rights.calendar import is_ordinal
+from ipchain.rights.office_law.calendar import is_ordinal
 from ipchain.sentences.sentence import Sentence
 
 ExpectedEvent = tuple[object, ...]

@@ -15,8 +15,8 @@ from ipchain.governance.motions import VERBS
 from ipchain.governance.periods import MEAN_MONTH_US, LedgerCalendar
 from ipchain.ledger.key_registry import KEY_FAULTS
 from ipchain.ledger.transaction import decode_transaction
-from ipchain.rights.calendar import add_term, is_ordinal
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.calendar import add_term, is_ordinal
+from ipchain.rights.office_law.legal_profile import Term
 
 ENVELOPE_REASONS: Final = frozenset(("unknown-office", "number-used", "reference-used", *KEY_FAULTS))
 """Reasons for refusal that do not depend on the entry's content."""

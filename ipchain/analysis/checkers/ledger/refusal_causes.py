@@ -27,7 +27,7 @@ from ipchain.office.endorsements import REFOUND, Refounding
 from ipchain.office.new_day import NEW_DAY
 from ipchain.office.state import find_endorsable_act
 from ipchain.rights import actions as acts
-from ipchain.rights.calendar import is_ordinal
+from ipchain.rights.office_law.calendar import is_ordinal
 from ipchain.scenario.completing.guarantees import find_acts_needing_endorsement, has_byzantine_faults
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.faults import KeyFault

@@ -23,8 +23,8 @@ from ipchain.interop.packets import (
 )
 from ipchain.interop.proofs import Proof
 from ipchain.ledger.transaction import decode_transaction
-from ipchain.rights.crossing import FlatTitle
-from ipchain.rights.record_items import RecordItem, decode_items
+from ipchain.rights.linked_ledgers.crossing import FlatTitle
+from ipchain.rights.linked_ledgers.record_items import RecordItem, decode_items
 
 
 class PublishedItems(Struct, frozen=True):

@@ -21,8 +21,8 @@ from ipchain.analysis.checkers.second_reading.contract_records import (
 from ipchain.analysis.checkers.second_reading.holders import is_name_change, is_owner_correction, list_divisions
 from ipchain.analysis.checkers.second_reading.record import EntryContext, RecordBook, RightState
 from ipchain.rights import actions as acts
-from ipchain.rights.contract_terms import Recordal, digest_terms
-from ipchain.rights.record_items import DealingItem, RecordItem
+from ipchain.rights.linked_ledgers.record_items import DealingItem, RecordItem
+from ipchain.rights.records.contract_terms import Recordal, digest_terms
 
 _NO_HISTORY: Final = ContractHistory()
 _NO_CONTRACTS: Final = FamilyContracts()

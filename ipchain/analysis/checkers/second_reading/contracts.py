@@ -42,8 +42,8 @@ from ipchain.analysis.checkers.second_reading.shares import Owners, are_same_own
 from ipchain.analysis.checkers.second_reading.territory import find_covered_offices, find_unsold_classes
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.actions import Assign, Discharge, EndLicence, License, Pay, Pledge, Record
-from ipchain.rights.contract_terms import digest_terms
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
+from ipchain.rights.records.contract_terms import digest_terms
 
 
 def prepare_entry(case: EntryContext) -> None:

@@ -17,7 +17,7 @@ from ipchain.analysis.checkers.second_reading.legal_days import (
 )
 from ipchain.analysis.checkers.second_reading.office_facts import OfficeFacts, PeriodRules
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 
 
 class PartDates(Struct):

@@ -39,7 +39,7 @@ from ipchain.analysis.checkers.second_reading.territory import (
 )
 from ipchain.foundation.names import OfficeId
 from ipchain.rights import actions as acts
-from ipchain.rights.legal_profile import OppositionMode
+from ipchain.rights.office_law.legal_profile import OppositionMode
 
 # ---- assignments --------------------------------------------------------------------------------
 

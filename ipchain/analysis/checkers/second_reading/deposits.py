@@ -18,7 +18,7 @@ from ipchain.foundation.names import Height, OfficeId
 from ipchain.foundation.trace import ContentsTried, DepositShown, EntryExecuted, StepDecided
 from ipchain.identity.confidential import DepositFingerprint
 from ipchain.rights import actions as acts
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
 from ipchain.scenario.sections.steps import Disclose, Prove, Step
 
 Violations = Iterator[tuple[str, dict[str, str]]]

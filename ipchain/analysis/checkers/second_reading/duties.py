@@ -16,7 +16,7 @@ from msgspec import Struct
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER, add_term, find_day_after_period
 from ipchain.analysis.checkers.second_reading.office_facts import OfficeFacts
 from ipchain.rights.actions import Action, Pay, Renew
-from ipchain.rights.legal_profile import NO_LIMIT, Term
+from ipchain.rights.office_law.legal_profile import NO_LIMIT, Term
 
 
 class PartTimeline(NamedTuple):

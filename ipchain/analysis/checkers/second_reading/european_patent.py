@@ -26,8 +26,8 @@ from ipchain.analysis.checkers.second_reading.record import (
 )
 from ipchain.foundation.names import OfficeId
 from ipchain.rights import actions as acts
-from ipchain.rights.legal_profile import Kind, Term
-from ipchain.rights.treaty_states import EPO, EUROPEAN_PATENT_STATES
+from ipchain.rights.office_law.legal_profile import Kind, Term
+from ipchain.rights.office_law.treaty_states import EPO, EUROPEAN_PATENT_STATES
 
 _GRANTED_STATES: Final = LIVE_STATES - PENDING_STATES
 

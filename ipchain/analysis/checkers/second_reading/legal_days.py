@@ -9,8 +9,8 @@ from datetime import date
 from typing import Final
 
 from ipchain.rights.actions import RECEIVED_PREFIX, Received, decode_envelope
-from ipchain.rights.calendar import ClosingDays
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.calendar import ClosingDays
+from ipchain.rights.office_law.legal_profile import Term
 
 NEVER: Final = date.max.toordinal() + 1
 """The end of a period that never ends."""

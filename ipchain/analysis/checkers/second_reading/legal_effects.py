@@ -16,8 +16,8 @@ from ipchain.analysis.checkers.second_reading.record import VALIDATION_ROUTE, WI
 from ipchain.analysis.checkers.second_reading.shown import Comparisons
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EffectShown
-from ipchain.rights.legal_profile import Effect, Kind, LegalProfile
-from ipchain.rights.treaty_states import EPO, EUROPEAN_PATENT_STATES
+from ipchain.rights.office_law.legal_profile import Effect, Kind, LegalProfile
+from ipchain.rights.office_law.treaty_states import EPO, EUROPEAN_PATENT_STATES
 
 _RANK: Final = "registers.KIND.rank"
 _EUROPEAN_RECORDAL: Final = "european-recordal"

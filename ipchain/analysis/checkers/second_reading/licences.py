@@ -9,9 +9,9 @@ from msgspec.structs import replace
 from ipchain.analysis.checkers.second_reading.legal_days import NEVER, add_term
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.actions import License
-from ipchain.rights.crossing import LicenceTerms
-from ipchain.rights.legal_profile import LegalProfile, Term
-from ipchain.rights.licences import Licence
+from ipchain.rights.linked_ledgers.crossing import LicenceTerms
+from ipchain.rights.office_law.legal_profile import LegalProfile, Term
+from ipchain.rights.records.licences import Licence
 
 
 class GrantedLicence(NamedTuple):

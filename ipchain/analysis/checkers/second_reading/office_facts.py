@@ -10,8 +10,8 @@ from typing import Any, NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
-from ipchain.rights.calendar import ClosingDays
-from ipchain.rights.legal_profile import Fact, Kind, LegalProfile, OppositionMode, Term, TermStart
+from ipchain.rights.office_law.calendar import ClosingDays
+from ipchain.rights.office_law.legal_profile import Fact, Kind, LegalProfile, OppositionMode, Term, TermStart
 
 
 class PeriodRules(Struct, frozen=True):

@@ -15,7 +15,7 @@ from ipchain.analysis.checkers.second_reading.office_facts import get_fact_value
 from ipchain.analysis.checkers.second_reading.record import WIPO, Deal, RecordBook, RightState
 from ipchain.analysis.checkers.second_reading.shares import Owners, find_owners_after_sale
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.legal_profile import Effect, LegalProfile
+from ipchain.rights.office_law.legal_profile import Effect, LegalProfile
 
 
 def find_owners_in_law(record: RightState, office: OfficeId, book: RecordBook, final_day: int | None) -> Owners | None:

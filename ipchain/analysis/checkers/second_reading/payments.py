@@ -25,7 +25,7 @@ from ipchain.analysis.checkers.second_reading.shares import sum_shares_by_party
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import DutyShown
 from ipchain.rights.actions import EndLicence, License, Pay
-from ipchain.rights.legal_profile import Kind, Term
+from ipchain.rights.office_law.legal_profile import Kind, Term
 
 
 def check_payment(act: Pay, case: EntryContext) -> Reasons:

@@ -10,8 +10,8 @@ from ipchain.analysis.checkers.second_reading.licences import GrantedLicence, bu
 from ipchain.analysis.checkers.second_reading.record import EntryContext, RecordBook, RightState
 from ipchain.analysis.checkers.second_reading.territory import build_licence_scope, guess_covered_offices
 from ipchain.rights.actions import EndLicence, License
-from ipchain.rights.contract_terms import digest_terms
-from ipchain.rights.legal_profile import Term
+from ipchain.rights.office_law.legal_profile import Term
+from ipchain.rights.records.contract_terms import digest_terms
 
 _FAULTS_OF_CONTRACT: Final = frozenset(
     {

@@ -22,7 +22,7 @@ from ipchain.analysis.checkers.second_reading.record import (
     Reasons,
     is_open_to_challenge,
 )
-from ipchain.rights.legal_profile import NO_LIMIT, NOT_OFFERED, Term
+from ipchain.rights.office_law.legal_profile import NO_LIMIT, NOT_OFFERED, Term
 
 
 def check_restoration(case: EntryContext) -> Reasons:

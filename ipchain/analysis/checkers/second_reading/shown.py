@@ -28,7 +28,7 @@ from ipchain.analysis.checkers.second_reading.rival_deals import find_owners_in_
 from ipchain.analysis.checkers.second_reading.shares import Owners, are_same_owners
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import ItemsShown, OwnersShown, RegisterShown
-from ipchain.rights.legal_profile import Effect
+from ipchain.rights.office_law.legal_profile import Effect
 
 Comparisons = Iterator[tuple[str, object, object]]
 """Triples of a subject, the value that the office reports, and the expected value."""

@@ -35,7 +35,7 @@ from ipchain.foundation.names import Micros, OfficeId
 from ipchain.foundation.trace import DecisionEnacted, EntryExecuted
 from ipchain.office.state import NON_RIGHT_VERBS
 from ipchain.rights.actions import IMPORT, Assign, Correct, Decide, Record, Register
-from ipchain.rights.legal_profile import LegalProfile
+from ipchain.rights.office_law.legal_profile import LegalProfile
 
 _CROSS_LEDGER_VERBS: Final = frozenset(("take", "settle", "open"))
 

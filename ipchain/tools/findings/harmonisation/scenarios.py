@@ -10,8 +10,8 @@ from typing import Final, Literal
 from msgspec import Struct
 
 from ipchain.foundation.names import OfficeId
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.scenario.yaml.writing import format_inline_mapping, quote_if_needed
 

@@ -14,7 +14,7 @@ from msgspec import Struct
 from ipchain.errors import InvariantViolation
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.foundation.trace import EffectShown
-from ipchain.rights.settling import find_first_protected_day
+from ipchain.rights.records.settling import find_first_protected_day
 from ipchain.scenario.driver.gc_pause import gc_paused
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loader import load_text

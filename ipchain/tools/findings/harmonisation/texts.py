@@ -10,7 +10,7 @@ from msgspec import Struct
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.trace import EffectShown
 from ipchain.report.tables import Column, Table, encode_tsv
-from ipchain.rights.legal_profile import Confidence, Effect, Kind
+from ipchain.rights.office_law.legal_profile import Confidence, Effect, Kind
 from ipchain.scenario.data.offices import load_profile
 from ipchain.sentences.catalogue import ENGLISH, Language
 from ipchain.sentences.citation import cite_fact

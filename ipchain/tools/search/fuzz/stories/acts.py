@@ -6,9 +6,9 @@ from typing import Final
 from msgspec.structs import replace as with_fields
 
 from ipchain.foundation.names import RightId
-from ipchain.rights.legal_profile import Kind, Term
-from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import GRANT
+from ipchain.rights.life_cycles.lifecycle import State
+from ipchain.rights.office_law.legal_profile import Kind, Term
+from ipchain.rights.records.parts import GRANT
 from ipchain.scenario.sections import steps
 from ipchain.tools.search.fuzz.stories.story import DAY, GOODS, KINDS, PARTIES, Story
 

@@ -7,12 +7,13 @@ from functools import partial
 from msgspec.structs import replace as with_fields
 
 from ipchain.foundation.names import OfficeId, RightId
-from ipchain.rights import periods, restoration
-from ipchain.rights.calendar import add_term
-from ipchain.rights.grounds import Grounds
-from ipchain.rights.legal_profile import Kind, Term
-from ipchain.rights.parts import GRANT, RegisterPart
-from ipchain.rights.settling import find_first_protected_day
+from ipchain.rights.maintenance import restoration
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.grounds import Grounds
+from ipchain.rights.office_law.legal_profile import Kind, Term
+from ipchain.rights.records import periods
+from ipchain.rights.records.parts import GRANT, RegisterPart
+from ipchain.rights.records.settling import find_first_protected_day
 from ipchain.scenario.sections import steps
 from ipchain.tools.search.fuzz.stories.acts import (
     attack_basis,

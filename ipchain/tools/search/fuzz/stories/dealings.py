@@ -7,7 +7,7 @@ from msgspec.structs import replace as with_fields
 
 from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.foundation.random_streams import RandomStream
-from ipchain.rights.legal_profile import Kind, Term
+from ipchain.rights.office_law.legal_profile import Kind, Term
 from ipchain.scenario.sections import steps
 from ipchain.scenario.sections.steps.duties import Royalty
 from ipchain.scenario.yaml.money import Money

@@ -5,8 +5,8 @@ from typing import Final
 from ipchain.foundation.names import RightId
 from ipchain.foundation.random_streams import RandomStream
 from ipchain.identity.confidential import make_placeholder_text
-from ipchain.rights.items import DEPOSIT_KINDS
-from ipchain.rights.legal_profile import Kind, Term
+from ipchain.rights.office_law.legal_profile import Kind, Term
+from ipchain.rights.records.items import DEPOSIT_KINDS
 from ipchain.scenario.sections import steps
 from ipchain.tools.search.fuzz.stories.acts import assign, examine, extend, license_right, pledge, surrender
 from ipchain.tools.search.fuzz.stories.deadlines import act_at_next_deadline

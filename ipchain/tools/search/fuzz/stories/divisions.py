@@ -9,9 +9,9 @@ from msgspec.structs import replace as with_fields
 
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.foundation.random_streams import RandomStream
-from ipchain.rights.family import walk_family
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import Kind, Term
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law.legal_profile import Kind, Term
+from ipchain.rights.records.family import walk_family
 from ipchain.scenario.sections import steps
 from ipchain.scenario.sections.steps.duties import Royalty
 from ipchain.scenario.yaml.money import Money

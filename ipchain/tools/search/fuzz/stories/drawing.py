@@ -9,8 +9,8 @@ from msgspec.structs import replace as with_fields
 
 from ipchain.foundation.names import OfficeId
 from ipchain.foundation.random_streams import RandomStream
-from ipchain.rights.calendar import add_term
-from ipchain.rights.legal_profile import DatedBy, LegalProfile, RegisterMode, Term
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.legal_profile import DatedBy, LegalProfile, RegisterMode, Term
 from ipchain.scenario.data.law_editions import find_treaty_non_members
 from ipchain.scenario.data.offices import Party
 from ipchain.scenario.model import Scenario

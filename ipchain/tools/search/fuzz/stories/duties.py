@@ -9,10 +9,10 @@ from msgspec.structs import replace as with_fields
 
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.foundation.random_streams import RandomStream
-from ipchain.rights.accounts import DutyAccount
-from ipchain.rights.calendar import add_term
-from ipchain.rights.items import ROYALTY
-from ipchain.rights.legal_profile import Kind, Term
+from ipchain.rights.maintenance.accounts import DutyAccount
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.legal_profile import Kind, Term
+from ipchain.rights.records.items import ROYALTY
 from ipchain.scenario.sections import steps
 from ipchain.scenario.sections.steps.duties import PERIODIC_DUTIES, Royalty
 from ipchain.scenario.yaml.money import Money

@@ -10,9 +10,9 @@ from datetime import date, timedelta
 from typing import Final
 
 from ipchain.foundation.random_streams import RandomStream
-from ipchain.rights.calendar import add_term
-from ipchain.rights.legal_profile import Term
-from ipchain.rights.treaty_states import EPO
+from ipchain.rights.office_law.calendar import add_term
+from ipchain.rights.office_law.legal_profile import Term
+from ipchain.rights.office_law.treaty_states import EPO
 from ipchain.scenario.loader import parse
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.reading.editions import GENERATED_MARK

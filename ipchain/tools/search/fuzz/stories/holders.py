@@ -5,7 +5,7 @@ from typing import Final
 
 from ipchain.foundation.names import RightId
 from ipchain.foundation.random_streams import RandomStream
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.sections import steps
 from ipchain.tools.search.fuzz.stories.acts import (
     assign,

@@ -6,7 +6,7 @@ from typing import Final
 
 from msgspec.structs import replace as with_fields
 
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.sections import steps
 from ipchain.tools.search.fuzz.stories.acts import (
     assign,

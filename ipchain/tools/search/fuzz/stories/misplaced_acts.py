@@ -9,9 +9,9 @@ from msgspec.structs import replace as with_fields
 
 from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.foundation.random_streams import RandomStream
-from ipchain.rights.items import ROYALTY
-from ipchain.rights.legal_profile import Kind
-from ipchain.rights.lifecycle import State
+from ipchain.rights.life_cycles.lifecycle import State
+from ipchain.rights.office_law.legal_profile import Kind
+from ipchain.rights.records.items import ROYALTY
 from ipchain.scenario.sections import steps
 from ipchain.tools.search.fuzz.stories.acts import (
     assign,

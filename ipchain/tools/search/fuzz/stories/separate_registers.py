@@ -9,8 +9,8 @@ from msgspec.structs import replace as with_fields
 
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.foundation.random_streams import RandomStream
-from ipchain.rights.legal_effect import INTERNATIONAL_BUREAU
-from ipchain.rights.legal_profile import Kind
+from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
+from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.sections import steps
 from ipchain.tools.search.fuzz.stories.acts import (
     assign,

@@ -7,11 +7,11 @@ from typing import Final
 
 from ipchain.foundation.names import OfficeId, PartyId, RightId
 from ipchain.foundation.random_streams import RandomStream
-from ipchain.rights.items import ANNUAL_FEE, DECLARATION, RENEWAL_FEE
-from ipchain.rights.legal_profile import Kind, Term
-from ipchain.rights.lifecycle import State
-from ipchain.rights.parts import ADVERTISE, GRANT, RegisterPart
-from ipchain.rights.right import Right
+from ipchain.rights.life_cycles.lifecycle import State
+from ipchain.rights.office_law.legal_profile import Kind, Term
+from ipchain.rights.records.items import ANNUAL_FEE, DECLARATION, RENEWAL_FEE
+from ipchain.rights.records.parts import ADVERTISE, GRANT, RegisterPart
+from ipchain.rights.records.right import Right
 from ipchain.scenario.data.law_editions import find_treaty_non_members
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections import steps

@@ -1,0 +1,1 @@
+"""The commands that help to write a scenario: they create, check, explain and list, and preview an import."""

@@ -1,0 +1,1 @@
+"""The commands that read stored runs and their certificates."""

@@ -1,0 +1,1 @@
+"""`ipchain run`. Read `run` first."""

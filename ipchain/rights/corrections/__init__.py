@@ -1,0 +1,1 @@
+"""Rules for changing a holder's name, and for correcting the owner that an entry names."""

@@ -1,0 +1,1 @@
+"""Rules for proof to third parties: certificates for goods, and deposits of documents."""

@@ -1,0 +1,1 @@
+"""Offices that each keep their own title on one ledger. Read `own_register` first, then `own_reading`."""
