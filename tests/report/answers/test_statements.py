@@ -222,7 +222,10 @@ def test_a_restated_clause_loses_no_fact():
         mood, _, brief_key = key.partition("-")
         if mood in {"full", "would"} and not brief_key.startswith("legal-owner"):
             brief_facts = {name for name, _ in PLACEHOLDER.findall(clauses[brief_key])} - {"office"}
-            assert brief_facts <= {name for name, _ in PLACEHOLDER.findall(template)}, key
+            facts = {name for name, _ in PLACEHOLDER.findall(template)}
+            if key == "full-where-in-effect":  # it names the offices with their days
+                brief_facts = {"places" if name == "offices" else name for name in brief_facts}
+            assert brief_facts <= facts, key
 
 
 def test_an_office_without_a_file_acts_as_an_office_and_its_law_is_the_countrys():

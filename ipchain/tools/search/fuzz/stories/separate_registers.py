@@ -55,13 +55,13 @@ def add_separate_requests(story: Story, rng: RandomStream) -> None:
         offices.append(INTERNATIONAL_BUREAU)
     story.jump_to(story.today + 400 * DAY)
 
-    other_acts: Sequence[Callable[[], object]] = (
+    other_acts: Sequence[Callable[[Story], object]] = (
         deal_in_sold_class, assign_for_territory, assign, sell_twice, correct_owner,
         win_title, end_head_licence, freeze, seize, surrender, extend,
         certify, make_contract,
     )  # fmt: skip
     requests = [partial(_request_at_several, offices=offices)] * 3
-    acts: Sequence[Callable[[], object]] = (*requests, record_changes, *rng.sample(other_acts, 3))
+    acts: Sequence[Callable[[Story], object]] = (*requests, record_changes, *rng.sample(other_acts, 3))
     while len(story.steps) < max_steps:
         divisions = [name for name in (RightId("apart/2"), RightId("apart/3")) if story.registers.right(name)]
         story.focus_on(rng.choose((right_id, right_id, *divisions)), rng.choose(offices))
