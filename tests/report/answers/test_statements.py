@@ -223,7 +223,7 @@ def test_a_restated_clause_loses_no_fact():
         if mood in {"full", "would"} and not brief_key.startswith("legal-owner"):
             brief_facts = {name for name, _ in PLACEHOLDER.findall(clauses[brief_key])} - {"office"}
             facts = {name for name, _ in PLACEHOLDER.findall(template)}
-            if key == "full-where-in-effect":  # it names the offices with their days
+            if key.startswith("full-where-") and "places" in facts:  # it names the offices with their days
                 brief_facts = {"places" if name == "offices" else name for name in brief_facts}
             assert brief_facts <= facts, key
 
