@@ -97,8 +97,8 @@ def build_run_export(summary: Summary, run: RunFacts | None, export_format: Expo
         return export
 
     reason = "their entries cannot be judged again as the run judged them"
-    if any(ledger.history.disputed_owners for ledger in run.ledgers.values() or (run,)):
-        reason = "the ledger forked, so their owners are not known; 'ipchain ask' names those in each copy"
+    if run.history.disputed_rights:
+        reason = "the ledger forked, and its copies differ on them; 'ipchain ask' names the owners in each copy"
     return Export(export.files, (*export.notes, f"not written: {format_short_list(omitted)}; {reason}"))
 
 

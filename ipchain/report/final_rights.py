@@ -13,9 +13,11 @@ from typing import Annotated, Final
 from msgspec import Meta, Struct
 
 from ipchain.foundation.names import OfficeId
+from ipchain.report.answers.forked_owners import describe_differing_copies
 from ipchain.report.answers.model import JurisdictionAnswer
 from ipchain.report.answers.register_parts import group_parts_by_office
 from ipchain.report.answers.replies import reply_to
+from ipchain.report.answers.short_grounds import case_clause
 from ipchain.report.answers.standard_questions import list_named_rights
 from ipchain.report.answers.table_rows import describe_recorded_owners
 from ipchain.scenario.completing.questions import has_written_question
@@ -63,7 +65,9 @@ def gather_final_rights(run: RunFacts) -> FinalRights | None:
 def _gather_right(run: RunFacts, right_id: str) -> FinalRight:
     status = reply_to(run, Question("status", right=right_id))
     if status.table is None:
-        return FinalRight(right_id, (), status.answer.localize())
+        copies = describe_differing_copies(run, right_id)
+        absence = case_clause("copies-differ", copies=copies) if copies else status.answer
+        return FinalRight(right_id, (), absence.localize())
     owners = reply_to(run, Question("owner", right=right_id)).table
     owner_rows = {(row.right, row.office): row for row in owners.rows} if owners else {}
     return FinalRight(right_id, tuple(_add_owners(run, right_id, status.table.rows, owner_rows)))

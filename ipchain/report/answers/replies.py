@@ -26,6 +26,7 @@ from ipchain.report.answers import (
 from ipchain.report.answers.assumed import add_assumptions
 from ipchain.report.answers.deadlines import explain_dating_rule
 from ipchain.report.answers.first_screen import choose_main_grounds
+from ipchain.report.answers.forked_owners import are_licensees_disputed, describe_dispute, is_status_disputed
 from ipchain.report.answers.late_recordals import add_late_recordals
 from ipchain.report.answers.law_questions import format_assume_yaml, list_law_questions
 from ipchain.report.answers.member_states import answer_with_regional_right
@@ -38,7 +39,7 @@ from ipchain.report.answers.short import format_heading
 from ipchain.report.answers.statements import split_by_place, state_answer, state_question
 from ipchain.report.answers.table import tabulate_answer
 from ipchain.scenario.sections.questions import Question, QuestionKind, format_slots
-from ipchain.sentences.clauses import as_sentence
+from ipchain.sentences.clauses import as_sentence, join_clauses, question_clause
 from ipchain.sentences.localized import LocalizedText, in_every_language
 from ipchain.sentences.moments import format_wait
 from ipchain.simulator.facts.run_facts import RunFacts
@@ -70,7 +71,8 @@ def reply_to(run: RunFacts, question: Question) -> QuestionReply:
     def answer(facts: RunFacts) -> QuestionReply:
         reply = answer_with_regional_right(facts, question, _ANSWER_FUNCTIONS[question.kind])
         reply = explain_scope(facts, question, reply)
-        return explain_missing_subject(facts, question, reply)
+        reply = explain_missing_subject(facts, question, reply)
+        return _allow_for_fork(facts, question, reply)
 
     run_on_day = run.as_of(question.as_of)
     reply = add_late_recordals(run_on_day, question, answer(run_on_day), answer)
@@ -83,6 +85,24 @@ def reply_to(run: RunFacts, question: Question) -> QuestionReply:
         reply = replace(reply, law_questions=law_questions, assume_yaml=format_assume_yaml(run, law_questions))
     reply = replace(reply, grounds=tuple(dict.fromkeys(reply.grounds)))
     return replace(reply, table=tabulate_answer(run_on_day, question, reply))
+
+
+def _allow_for_fork(run: RunFacts, question: Question, reply: QuestionReply) -> QuestionReply:
+    """Replace an answer by "not known" if it depends on the copy of a forked ledger from which it was read."""
+    right = question.right
+    if not right or right not in run.law.state.rights or not run.history.get_disputed_verbs(right):
+        return reply
+
+    dispute = describe_dispute(run, right)
+    if question.kind in {"owner", "holder_name"}:
+        # Differing owners are named already. Otherwise the copies differ on something else, such as a pledge.
+        is_named = right in run.history.disputed_owners
+        return reply if is_named else replace(reply, answer=join_clauses((reply.answer, dispute)))
+
+    is_disputed = are_licensees_disputed if question.kind in {"licensees", "owed"} else is_status_disputed
+    if is_disputed(run, right):
+        return QuestionReply(reply.question, "unknown", question_clause("unknown-since", why=dispute))
+    return reply
 
 
 def _refer_to_contract(run: RunFacts, question: Question) -> Question:

@@ -89,6 +89,13 @@ def _summarise_owners(rights: Sequence[RightHistory], omitted_count: int, say: S
 
 
 def _format_licensees(right: RightHistory, say: SectionLocalizer) -> str:
+    if right.licensees_by_copy:
+        copies = []
+        for office, parties in right.licensees_by_copy:
+            names = say.join_list(map(say.get_party_name, parties)) or say("nobody")
+            copies.append(say("in-copy", names=names, office=say.get_office_name(office)))
+        return say("copies-differ", copies=say.join_list(copies))
+
     recorded_names = [name.in_language(say.language) for name in right.licensee_names]
     return say.join_list(recorded_names or map(say.get_party_name, right.licensees))
 
@@ -102,12 +109,13 @@ def _list_facts(right: RightHistory, say: SectionLocalizer) -> Iterator[tuple[st
         yield say("fact-number", office=say.get_office_name(office)), number
     if right.owners or right.do_records_differ:
         yield say("fact-owner"), say.format_present_owners(right)
-    if right.owners:
+    if right.owners or right.licensees_by_copy:
         yield say("fact-licensees"), _format_licensees(right, say) or say("nobody")
 
     for state in dict.fromkeys(register.at_end for register in right.registers):
         offices = say.offices(register.office for register in right.registers if register.at_end == state)
-        yield say("fact-status", status=say.translate_status(state)), offices
+        status = say("differs-by-copy") if right.is_status_disputed else say.translate_status(state)
+        yield say("fact-status", status=status), offices
 
 
 def _build_history_table(

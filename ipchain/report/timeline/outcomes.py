@@ -56,7 +56,7 @@ def find_outcome_detail(clause: Sentence, outcome: str) -> Sentence | None:
     if detail_argument := clause.arguments.get("detail_argument"):
         return _require_clause(clause.arguments[str(detail_argument)])
     if clause.arguments.get("is_certificate"):
-        return legal_clause("asked-owner", owners=clause.arguments["owners"])
+        return legal_clause(str(clause.arguments["owner_key"]), owners=clause.arguments["owners"])
     if Tag.NEW_STATE in tags:
         return say("now-state", state=clause.arguments["state"])
 

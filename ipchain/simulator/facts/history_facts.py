@@ -1,6 +1,6 @@
 """Derives what became of a ledger's blocks: forks, refoundings and rollbacks."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import cached_property
 
 from ipchain.analysis.checkers.governance.each_ledger import select_ledger_events
@@ -14,10 +14,12 @@ from ipchain.analysis.metrics.forks import (
     find_sides,
 )
 from ipchain.analysis.metrics.replayed_registers import REPLAY_EVENT_TYPES
+from ipchain.analysis.metrics.requests import EFFECTIVE_OUTCOMES
 from ipchain.analysis.metrics.witness import LedgerHistory
 from ipchain.foundation.names import Height, Micros, OfficeId
 from ipchain.foundation.trace import (
     BlockCommitted,
+    EntryExecuted,
     EntrySkipped,
     Event,
     LedgerShown,
@@ -26,15 +28,20 @@ from ipchain.foundation.trace import (
     RegisterShown,
 )
 from ipchain.foundation.trace.skips import SkippedPositions
+from ipchain.rights.records.family import is_within
 from ipchain.rights.view import Owners
 from ipchain.scenario.tolerance import ValidatorHistory
 from ipchain.simulator.facts.trusted_events import TrustedEvents
 
 
 class HistoryFacts:
-    """`RunFacts.history`: the history of a single ledger, and the copy of it that counts."""
+    """`RunFacts.history`: the history of a single ledger, and the copy of it that counts.
 
-    def __init__(self, events: TrustedEvents) -> None:
+    `ledgers` is empty unless the run has several. What a fork leaves in dispute covers them all.
+    """
+
+    def __init__(self, events: TrustedEvents, ledgers: Sequence[HistoryFacts] = ()) -> None:
+        self._ledgers = ledgers
         self._events = events
         self._scenario = events.scenario
 
@@ -113,11 +120,18 @@ class HistoryFacts:
         """Return whether the ledger has not yet reached the block before this height."""
         return height > 1 and all(block.height + 1 < height for _, block in self._events.select(BlockCommitted))
 
-    def select_longest_copy(self, until_us: Micros | None = None) -> list[tuple[Micros, Event]]:
+    def find_branch(self, office: str) -> ForkBranch | None:
+        """Find the branch of a fork that this office holds. None without a fork, or if it is on no single branch."""
+        branches = self.fork.branches if self.fork else ()
+        return next((branch for branch in branches if office in branch.offices), None)
+
+    def select_copy(
+        self, until_us: Micros | None = None, branch: ForkBranch | None = None
+    ) -> list[tuple[Micros, Event]]:
         """Select the events from which the registers are replayed.
 
         After a refounding, these are the events of the newest ledger. Otherwise, blocks that were rolled back before
-        `until_us` are left out, and after a fork only the side with the most entries counts.
+        `until_us` are left out, and after a fork only one branch counts: by default, that with the most entries.
         """
         if refoundings := self.refounding_history.refoundings:
             last_refounding = list(refoundings)[-1]
@@ -135,10 +149,10 @@ class HistoryFacts:
         if self.fork is None:
             return records
 
-        return _select_branch(records, max(self.fork.branches, key=lambda side: len(side.entries)))
+        return _select_branch(records, branch or max(self.fork.branches, key=lambda side: len(side.entries)))
 
     def list_shorter_copies(self) -> list[list[tuple[Micros, Event]]]:
-        """List the events of each branch of a fork that `select_longest_copy` leaves out."""
+        """List the events of each branch of a fork that `select_copy` leaves out by default."""
         if self.fork is None or self.refounding_history.refoundings:
             return []
         records = self._events.list_trusted(*REPLAY_EVENT_TYPES)
@@ -152,8 +166,13 @@ class HistoryFacts:
         A branch that lacks the right has no owners. This is empty unless two branches have shown their registers,
         which they do only at the end of the run.
         """
+        if self._ledgers:
+            copies = [ledger.owners_by_copy for ledger in self._ledgers]
+            copies += (ledger.disputed_owners for ledger in self._ledgers)
+            return {right: owners for rights in copies for right, owners in rights.items()}
         if self.fork is None:
             return {}
+
         running_offices = [ledger.office for _, ledger in self._events.select(LedgerShown) if ledger.up]
         branch_offices = (
             [office for office in running_offices if office in side.offices] for side in self.fork.branches
@@ -170,9 +189,39 @@ class HistoryFacts:
 
     @cached_property
     def disputed_owners(self) -> Mapping[str, Mapping[OfficeId, Owners]]:
-        """Those of `owners_by_copy` on which the branches differ."""
+        """Those of `owners_by_copy` on which the branches differ, or on one of whose divisions they do."""
         rights = self.owners_by_copy.items()
-        return {right: owners for right, owners in rights if len(set(map(frozenset, owners.values()))) > 1}
+        differing = [right for right, owners in rights if len(set(map(frozenset, owners.values()))) > 1]
+        return {right: owners for right, owners in rights if any(is_within(other, right) for other in differing)}
+
+    @cached_property
+    def disputed_rights(self) -> Collection[str]:
+        """The named rights on which the branches of a fork differ in any way."""
+        return [
+            right for right in self.owners_by_copy if right in self.disputed_owners or self.get_disputed_verbs(right)
+        ]
+
+    def get_disputed_verbs(self, right_id: str) -> Collection[str]:
+        """Return the verbs of the entries on a right's family that took effect on only some branches of a fork."""
+        return self._disputed_verbs.get(right_id.partition("/")[0], ())
+
+    @cached_property
+    def _disputed_verbs(self) -> Mapping[str, Collection[str]]:
+        verbs: dict[str, set[str]] = {}
+        for entry in (entry for ledger in self._ledgers or (self,) for entry in ledger.list_disputed_entries()):
+            verbs.setdefault(entry.right.partition("/")[0], set()).add(entry.verb)
+        return verbs
+
+    def list_disputed_entries(self) -> list[EntryExecuted]:
+        """List the entries of this single ledger that took effect on some branches of a fork, but not on all."""
+        if self.fork is None:
+            return []
+        offices = {branch.representative for branch in self.fork.branches}
+        entries = [entry for _, entry in self._events.select(EntryExecuted) if entry.office in offices]
+        effective = {(entry.entry, entry.office): entry for entry in entries if entry.outcome in EFFECTIVE_OUTCOMES}
+        return [
+            entry for entry in effective.values() if any((entry.entry, office) not in effective for office in offices)
+        ]
 
 
 def _select_branch(records: Iterable[tuple[Micros, Event]], branch: ForkBranch) -> list[tuple[Micros, Event]]:

@@ -47,6 +47,7 @@ SCENARIOS = {
         dealing="license: {right: nova, at_office: QO, from: Ann, to: Bob}",
         rest="expect:\n  - {id: licensed, at_end: {right: nova, licensees: [Bob], at_offices: [QO]}}",
     ),
+    "withdrawal": write_fork("QO", "3 s", dealing="surrender: {right: nova, at_office: QO, by: Ann}"),
     "portfolio": """\
 ipchain: 1
 title: A sale that one office has not recorded
@@ -157,6 +158,26 @@ def test_the_effect_of_both_sales_on_a_forked_ledger_is_not_known(open_report, n
             assert "%" not in text
 
 
+@pytest.mark.parametrize("name", ["one-copy", "other-copy"])
+def test_a_sale_of_a_right_that_only_one_copy_has_is_in_the_legal_section(open_report, name):
+    with open_report(name) as page:
+        (sale,) = page.locator("#legal details.inner > summary").all_inner_texts()
+    assert "Bob" in sale
+    assert "not known" in sale
+
+
+@pytest.mark.parametrize(
+    ("name", "fact"),
+    [
+        ("licence", "Licensees of record at the end the copies differ: Bob at Office QO, none at Office QP"),
+        ("withdrawal", "Status of record at the end: not known, because the copies differ"),
+    ],
+)
+def test_a_fact_on_which_the_copies_differ_says_so(open_report, name, fact):
+    with open_report(name) as page:
+        assert fact in read(page, "#rights .facts")
+
+
 def test_a_step_that_the_copies_decided_differently_says_so_in_each_list(open_report):
     with open_report("lying-office") as page:
         for selector in (".events li", "#story tr"):
@@ -236,6 +257,15 @@ def test_a_portfolio_says_where_the_owner_was_never_recorded(open_report, run_on
     assert [row.partition(" nova ")[2] for row in rows[1:]] == ["EM Bob", "GB Bob (not recorded there)"]
     assert "not recorded at UKIPO" in headline
     assert "owner of record" not in squeeze(f"{rows[0]} {run_once('portfolio').terminal}").lower()
+
+
+def test_a_query_names_no_owner_of_record_whom_the_office_has_not_recorded():
+    queries = "".join(
+        f"  - {{id: at-{code.lower()}, at: 30 s, query: {{right: nova, at_office: {code}}}}}\n" for code in ("EM", "GB")
+    )
+    result = ipchain.run(ipchain.load(SCENARIOS["portfolio"].replace("ask: {portfolio: Bob}\n", queries)))
+    assert "the owner of record is Bob" in str(result.ask("outcome", "at-em"))
+    assert "the owner on the ledger is Bob" in str(result.ask("outcome", "at-gb"))
 
 
 # ---- the page and the other outputs

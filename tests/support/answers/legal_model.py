@@ -1071,7 +1071,7 @@ def asked(claim):
     final = model.history(issue.right, max(model.asked[step.id], heights[step.act.at_office]))
     issued = next((one for one in model.of("CertificateIssued") if one.step == issue.id), None)
     shown = next(one for one in model.entries.values() if one.entry == issued.entry) if issued else own[-1]
-    if claim.key in {"asked-issued", "asked-owner"}:
+    if claim.key in {"asked-issued", "asked-owner", "asked-owner-on-ledger"}:
         is_said = any(one.key == "asked-behind" for one in claims(model, claim.within[:1]))
         return set(claim.names("owners")) == {party for party, *_ in shown.owners} and is_said == (
             len(own) < len(final)
@@ -1278,7 +1278,7 @@ CHECKS = {
     "consent-lacking": lacks_consent,
     **keys("line-conflicts line-conflicted", conflicts),
     **keys("asked-issued asked-owner asked-state asked-licensees asked-behind asked-other-owner", asked),
-    **keys("asked-genuine asked-true asked-outdated asked-had-ended", asked),
+    **keys("asked-owner-on-ledger asked-genuine asked-true asked-outdated asked-had-ended", asked),
     "asked-unknown": asked_unknown,
     "asked-retroactive": is_retroactive,
     **keys("law-two-owners law-split law-split-order", is_split),

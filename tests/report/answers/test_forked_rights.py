@@ -1,0 +1,131 @@
+"""After a fork, nothing on which the copies differ is reported from only one of them."""
+
+from functools import cache
+
+import pytest
+
+import ipchain
+
+pytestmark = pytest.mark.slow
+
+STORY = """\
+ipchain: 1
+title: Dealings at QO during a fork
+duration: 25 s
+parties: [Ann, Bob, Carl]
+steps:
+  - {at: 0 s, register: {right: split, kind: trade-mark, at_office: QO, owner: Ann, classes: [9, 25]}}
+  - {at: 0 s, register: {right: licensed, kind: trade-mark, at_office: QO, owner: Ann}}
+  - {at: 0 s, register: {right: pledged, kind: trade-mark, at_office: QO, owner: Ann}}
+  - {at: 0 s, register: {right: given-up, kind: trade-mark, at_office: QO, owner: Ann}}
+  - {at: 0 s, register: {right: sold, kind: trade-mark, at_office: QO, owner: Ann}}
+  - {at: 0 s, register: {right: untouched, kind: trade-mark, at_office: QO, owner: Ann}}
+  - {at: 6 s, assign: {right: split, at_office: QO, from: Ann, to: Bob, part_of: [9]}}
+  - {at: 6 s, license: {right: licensed, at_office: QO, from: Ann, to: Carl, territory: [QO]}}
+  - {at: 6 s, pledge: {right: pledged, at_office: QO, from: Ann, to: Carl}}
+  - {at: 6 s, surrender: {right: given-up, at_office: QO, by: Ann}}
+  - {at: 6 s, assign: {right: sold, at_office: QO, from: Ann, to: Bob}}
+  - {at: 6 s, register: {right: late, kind: trade-mark, at_office: QO, owner: Ann}}
+  - {id: late-sale, at: 10 s, assign: {right: late, at_office: QO, from: Ann, to: Bob}}
+  - {id: at-qo, at: 20 s, query: {right: sold, at_office: QO}}
+  - {id: at-qp, at: 20 s, query: {right: sold, at_office: QP}}
+"""
+ONE_LEDGER = """\
+offices: 4
+consensus: pbft
+faults: [{at: 4 s, for: 12 s, byzantine: {offices: [QM, QN], behaviour: split-brain}}]
+"""
+TWO_LEDGERS = """\
+offices: 7
+ledgers:
+  first: {offices: [QM, QN, QO, QP], consensus: pbft}
+  second: {offices: [QQ, QR, QS], consensus: raft}
+links: [{between: [first, second]}]
+faults: [{at: 4 s, for: 12 s, byzantine: {offices: [QM, QN], behaviour: split-brain}}]
+"""
+
+
+def write_story(filings_at_qp, network=ONE_LEDGER):
+    filing = "  - {{at: 6 s, register: {{right: other-{}, kind: trade-mark, at_office: QP, owner: Carl}}}}\n"
+    return STORY + "".join(map(filing.format, range(filings_at_qp))) + network
+
+
+SCENARIOS = {
+    "QO has the longer copy": write_story(1),
+    "QP has the longer copy": write_story(10),
+    "separate registers": write_story(10) + "registers: separate\n",
+    "two ledgers": write_story(10, TWO_LEDGERS),
+}
+
+
+@cache
+def run_once(name):
+    return ipchain.run(ipchain.load(SCENARIOS[name]))
+
+
+@pytest.fixture(params=SCENARIOS)
+def result(request):
+    return run_once(request.param)
+
+
+def test_an_office_answers_a_query_from_its_own_copy(result):
+    assert result.ask("outcome", "at-qo").value["owners"] == {"Bob": "1/1"}
+    assert result.ask("outcome", "at-qp").value["owners"] == {"Ann": "1/1"}
+
+
+@pytest.mark.parametrize("question", [("licensees", "licensed"), ("status", "given-up"), ("settles", "given-up")])
+def test_what_the_copies_differ_on_is_not_known(result, question):
+    answer = result.ask(*question)
+    assert answer.value == "unknown"
+    assert "copies of the ledger differ" in str(answer)
+
+
+def test_what_the_copies_agree_on_is_answered(result):
+    assert result.ask("status", "licensed").value["QO"]["is"] == "not-yet"
+    assert result.ask("licensees", "untouched").value == {"untouched": []}
+    assert result.right("untouched").statuses == {"QO": "published"}
+
+
+@pytest.mark.parametrize("right", ["sold", "split"])
+def test_the_owner_in_each_copy_is_named(result, right):
+    answer = str(result.ask("owner", right))
+    assert "Ann at Office QP" in answer
+    assert "Bob" in answer
+    assert "Bob" in repr(result.right(right))
+
+
+def test_an_owner_is_not_said_to_be_free_of_a_pledge_that_one_copy_has(result):
+    assert "copies of the ledger differ" in str(result.ask("owner", "pledged"))
+
+
+def test_a_portfolio_has_no_right_on_which_the_copies_differ(result):
+    portfolio = result.ask("portfolio", "Ann").value
+    assert portfolio["owned"] == ["untouched"]
+    assert {"given-up", "split", "sold"} <= set(portfolio["contested"])
+
+
+def test_python_gives_no_status_or_licensee_from_one_copy(result):
+    assert result.right("given-up").statuses == {"QO": "unknown"}
+    assert result.right("licensed").licensees == ("Carl at QO",)
+
+
+def test_a_sale_in_a_second_register_of_one_copy_is_contested():
+    text = """\
+ipchain: 1
+title: A sale in one of two separate registers
+duration: 25 s
+registers: separate
+parties: [Ann, Bob]
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: QP, owner: Ann}
+  - extend: {right: nova, at_office: QP, to: [QO], route: direct}
+  - {at: 10 s, assign: {right: nova, at_office: QO, from: Ann, to: Bob}}
+"""
+    filings = "".join(
+        f"  - {{at: 10 s, register: {{right: other-{n}, kind: trade-mark, at_office: QP, owner: Ann}}}}\n"
+        for n in range(3)
+    )
+    result = ipchain.run(ipchain.load(text + filings + ONE_LEDGER.replace("4 s", "8 s")))
+    assert result.ask("owner", "nova").value["nova"]["in_law"]["QO"] == "contested"
+    assert "differ" in str(result.ask("owner", "nova"))
+    assert "differ" in repr(result.right("nova"))
