@@ -2,9 +2,11 @@
 
 from itertools import pairwise
 from random import Random
+from unittest.mock import create_autospec
 
 import pytest
 
+from ipchain.analysis.metrics import entries
 from ipchain.analysis.metrics.entries import MESSAGES, Traffic, _MessageBatch
 from ipchain.analysis.metrics.metric import (
     Sample,
@@ -15,7 +17,8 @@ from ipchain.analysis.metrics.metric import (
 )
 from ipchain.analysis.metrics.recovery import _find_completion, _iter_last_decision_times, _Recovery
 from ipchain.analysis.metrics.requests import RequestTimeline
-from ipchain.foundation.trace import Sent
+from ipchain.foundation.names import DAY
+from ipchain.foundation.trace import QuietSkipped, Sent
 
 END = 30
 OFFICES = ("EM", "GB", "JP")
@@ -131,3 +134,18 @@ def test_a_recovery_waits_for_the_earlier_requests_of_running_offices():
             completed_at = _find_completion(recovery, decided_at, END)
             duration_us = None if completed_at is None else completed_at - recovery.since
             assert duration_us == scan_recovery(recovery, requests), seed
+
+
+def test_skipped_time_is_estimated_only_for_the_windows_that_it_overlaps(monkeypatch):
+    """Each recurring fault adds a window, and changes the daily traffic of the skips."""
+    estimate_traffic = create_autospec(entries._SkippedPeriods.estimate_traffic)
+    estimate_traffic.side_effect = entries._SkippedPeriods.estimate_traffic
+    monkeypatch.setattr(entries._SkippedPeriods, "estimate_traffic", estimate_traffic)
+    days = range(50)
+    traffic = Traffic()
+    traffic.read([(day * DAY, QuietSkipped((day + 1) * DAY, (("EM", "Ping", 2 * day, 0),), (), 0)) for day in days])
+
+    mornings = [(day * DAY, day * DAY + DAY // 2) for day in days]
+
+    assert traffic.sum_by_kind(mornings, MESSAGES) == {"Ping": sum(days)}
+    assert estimate_traffic.call_count == len(days)
