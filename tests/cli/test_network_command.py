@@ -339,6 +339,42 @@ def test_a_broker_with_a_name_is_heard_at_every_address(cwd, address, listener):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(
+    ("cause", "options", "message"),
+    [
+        ("broker-runs", "--consortium consortium.yaml --no-start", "network down"),
+        ("no-port", "--consortium consortium.yaml --no-start", "--port"),
+        ("no-port", "small.ipchain.yaml --no-start", "--port"),
+        ("no-program", "--consortium consortium.yaml", "mosquitto or nats"),
+        ("test-keys", "small.ipchain.yaml --address broker.example --no-start --port 8883", "test keys"),
+        ("other-scenario", "small.ipchain.yaml --no-start", "another consortium"),
+    ],
+)
+def test_a_refused_start_changes_no_file(cwd, cause, options, message):
+    def read_files():
+        paths = (path for path in (cwd / "network").rglob("*") if path.suffix != ".log" and "lock" not in path.name)
+        return {path: path.read_bytes() for path in paths if path.is_file()}
+
+    members = {office: make_keys(cwd / office, "pacific", office, None).keys for office in ("AU", "EM", "RU")}
+    write_consortium(cwd / "consortium.yaml", build_consortium("pacific", load(cwd / "small.ipchain.yaml"), members))
+    up = ("network", "up", "--consortium", "consortium.yaml")
+    if cause == "broker-runs":
+        assert ipchain(*up, cwd=cwd).code == 0
+        make_keys(cwd / "MT", "pacific", "MT", None)
+        assert ipchain("consortium", "add", "consortium.yaml", "MT/public-keys.yaml", cwd=cwd).code == 0
+    if cause == "other-scenario":
+        assert ipchain(*up, "--no-start", "--port", "8883", cwd=cwd).code == 0
+    variables = {"IPCHAIN_BROKER_PROGRAM": "neither"} if cause == "no-program" else {}
+    before = read_files()
+
+    refusal = ipchain("network", "up", *options.split(), cwd=cwd, **variables)
+
+    assert refusal.code == 2, refusal
+    assert mentions(refusal.err, message)
+    assert read_files() == before
+
+
+@pytest.mark.slow
 def test_only_an_office_that_was_just_added_is_told_to_create_a_store(cwd):
     def list_new_offices():
         up = ipchain("network", "up", "--consortium", "consortium.yaml", "--port", "8883", "--no-start", cwd=cwd)

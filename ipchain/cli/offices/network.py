@@ -29,6 +29,7 @@ from ipchain.node.broker.program import Make
 from ipchain.node.control_messages import NodeStatus
 from ipchain.node.keys import ConsortiumFile, read_consortium
 from ipchain.node.local_network.brokers import (
+    check_brokers,
     configure_brokers,
     is_process_running,
     lists_offices,
@@ -45,6 +46,8 @@ from ipchain.node.local_network.folder import (
     build_test_consortium,
     has_test_keys,
     list_local_offices,
+    plan_network,
+    plan_test_network,
     set_up_network,
 )
 from ipchain.node.local_network.gateways import (
@@ -146,7 +149,10 @@ def up(
     with _explain_write_errors(folder), lock_network_folder(folder):
         site = BrokerPlacement(address, listen, port, make, region_offices)
         before = read_state(folder)
-        state = set_up_network(folder, _load_consortium(folder, scenario, name, consortium), site)
+        members = _load_consortium(folder, scenario, name, consortium, site, starts_later=no_start)
+        state = plan_network(folder, members, site)
+        check_brokers(folder, state, starts_later=no_start)
+        set_up_network(folder, members, state)
         needs_restart = before is not None and before.offices != state.offices and lists_offices(state)
         added_offices = set(state.offices).difference(before.offices if before else ())
         if no_start:
@@ -325,7 +331,15 @@ def revoke(
     return Exit.SUCCESS
 
 
-def _load_consortium(folder: Path, scenario: str | None, name: str | None, file: Path | None) -> ConsortiumFile | None:
+def _load_consortium(
+    folder: Path,
+    scenario: str | None,
+    name: str | None,
+    file: Path | None,
+    site: BrokerPlacement,
+    *,
+    starts_later: bool,
+) -> ConsortiumFile | None:
     """Read the consortium file, or build one with test keys from the scenario. None means: use the folder's own."""
     if file is not None:
         if scenario is not None or name is not None:
@@ -341,6 +355,9 @@ def _load_consortium(folder: Path, scenario: str | None, name: str | None, file:
         raise UsageError(
             f'no network can be called "{network_name}"; give it a --name of small letters, digits and hyphens'
         )
+    state = plan_test_network(folder, network_name, loaded_scenario, site)
+    if not (folder / CONSORTIUM_FILE).exists():  # only then are keys made
+        check_brokers(folder, state, starts_later=starts_later)
     return build_test_consortium(folder, network_name, loaded_scenario)
 
 

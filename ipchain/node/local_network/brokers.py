@@ -61,13 +61,20 @@ def stop_brokers(state: NetworkState) -> bool:
     return bool(running)
 
 
-def configure_brokers(folder: Path, state: NetworkState) -> tuple[tuple[str, ...], ...]:
-    """Configure the brokers without starting them, and return their start commands."""
-    if any(is_process_running(state, region.name) for region in state.regions):
+def check_brokers(folder: Path, state: NetworkState, *, starts_later: bool) -> None:
+    """Refuse brokers that cannot be started, now or later, before any file is written for them."""
+    are_running = [is_process_running(state, region.name) for region in state.regions]
+    if starts_later and any(are_running):
         down = f"ipchain network down{format_folder_option(folder)}"
         raise UsageError(f"the broker was started from here already; end it first with '{down}'")
-    if not all(region.port for region in state.regions):
+    if starts_later and not all(region.port for region in state.regions):
         raise UsageError("a broker that is started later needs a port now; name one with --port, usually 8883")
+    if not all(are_running):
+        find_program(state.make)
+
+
+def configure_brokers(folder: Path, state: NetworkState) -> tuple[tuple[str, ...], ...]:
+    """Configure the brokers without starting them, and return their start commands."""
     program = find_program(state.make)
     commands = []
     for region in state.regions:
