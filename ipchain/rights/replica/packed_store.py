@@ -21,6 +21,7 @@ from msgspec.structs import astuple
 from ipchain.errors import EncodingError, InvariantViolation
 from ipchain.foundation.encoding import decode, encode, trim_empty_fields
 from ipchain.foundation.names import Digest, OfficeId, RightId
+from ipchain.identity.holder_names import transliterate
 from ipchain.rights.actions import (
     LATER_ACTION_FIELDS,
     Answer,
@@ -72,6 +73,8 @@ MAX_SEARCHED_RIGHTS: Final = 2000
 """The most rights that one search examines, so that it does not keep an office from serving its peers."""
 
 _ACCENTS: Final = re.compile("[\u0300-\u036f]+")
+_LATIN_LETTERS: Final = re.compile("[\u00e0-\u024f]+")
+"""Letters such as ø and ł, which Unicode does not split. Other scripts stay, or names that sound alike would match."""
 
 
 class PackedRights(MutableMapping[RightId, Right]):
@@ -155,7 +158,8 @@ class PackedRights(MutableMapping[RightId, Right]):
 
 def _fold(text: str) -> str:
     """Remove case and accents. This runs on every packed right, where `strip_accents` takes twice as long."""
-    return _ACCENTS.sub("", normalize("NFKD", text)).casefold()
+    text = _ACCENTS.sub("", normalize("NFKD", text)).casefold()
+    return _LATIN_LETTERS.sub(lambda letters: transliterate(letters[0]).casefold(), text)
 
 
 class PackedDealings(Sequence[RecordedAct]):

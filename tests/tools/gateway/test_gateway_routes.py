@@ -118,10 +118,14 @@ def test_the_page_finds_every_match_page_by_page_whatever_its_accents_and_shows_
     ]
     assert "Lumen Ltd (US)" in pages[0]
 
+    gateway.file("stroked", "register", mark_named("stroked", owner="Søren of Łódź"))
+    gateway.file("chinese", "register", mark_named("chinese", owner="华为"))
     for number in range(2 * MIN_UNPACKED_RIGHTS):  # older rights are packed, and searched as bytes
         gateway.file(f"newer-{number}", "register", mark_named(f"newer-{number}"), wait_s=0)
     gateway.file("newest", "register", mark_named("newest"))
     assert [right["right"] for right in gateway.get("/rights?q=GENERALE").json["items"]] == names
+    for text, expected in (("soren", ["stroked"]), ("LODZ", ["stroked"]), ("华为", ["chinese"]), ("华威", [])):
+        assert [right["right"] for right in gateway.get(f"/rights?q={quote(text)}").json["items"]] == expected
 
 
 @pytest.mark.slow
