@@ -5,7 +5,7 @@ awaits its grant, and a term that ended without a renewal. `Grounds` holds the r
 last day. The ledger's setting `dated_by` says whether an act counts from its receipt or from its entry.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import date
 from functools import partial
 from typing import Final
@@ -187,7 +187,15 @@ def list_offices_without_decision(run: RunFacts, right_id: str) -> list[OfficeId
     """List the offices at which the right stays an application because the scenario has no step that decides it."""
     steps = (step for step in run.uncut_run.requests.list_steps_on(right_id) if step.verb in {"grant", "refuse"})
     deciding_offices = {step.office for step in steps}
-    return [office for office in _list_offices_awaiting_grant(run, right_id) if office not in deciding_offices]
+    offices = (office for office in _list_offices_awaiting_grant(run, right_id) if office not in deciding_offices)
+    return [office for office in offices if not has_later_step(run, right_id, office, {"advertise"})]
+
+
+def has_later_step(run: RunFacts, right_id: str, office: OfficeId, verbs: Collection[str]) -> bool:
+    """Return whether the office has a step on the right, with one of these verbs, that was not decided by the end."""
+    steps = run.uncut_run.requests.list_steps_on(right_id)
+    matches = (step for step in steps if step.verb in verbs and step.office == office)
+    return any(not run.requests.get_step_or_entry_outcome(step.id) for step in matches)
 
 
 def _list_rights_with_royalty(run: RunFacts) -> list[str]:

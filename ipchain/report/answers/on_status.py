@@ -35,9 +35,15 @@ from ipchain.rights.acts import get_act_kind
 from ipchain.rights.legal_effects.dealing_law import merge_missing_facts
 from ipchain.rights.legal_effects.doubtful_terms import DOUBTS_ON_TERM, find_earliest_expiry, find_latest_expiry
 from ipchain.rights.legal_effects.standing import TERM_OVER, UNDATED, Standing
-from ipchain.rights.life_cycles.lifecycle import Phase, State
+from ipchain.rights.life_cycles.lifecycle import OPPOSED_STATES, Phase, State
 from ipchain.rights.office_law.calendar import day_before
-from ipchain.rights.office_law.clauses import AWAITED_REFUSAL, DEPENDENCY, PROVISIONAL_REFUSAL, TACIT_GRANT
+from ipchain.rights.office_law.clauses import (
+    AWAITED_REFUSAL,
+    AWAITED_STEP,
+    DEPENDENCY,
+    PROVISIONAL_REFUSAL,
+    TACIT_GRANT,
+)
 from ipchain.rights.office_law.grounds import Grounds
 from ipchain.rights.office_law.law import build_office_law
 from ipchain.rights.records import periods
@@ -276,21 +282,18 @@ def find_rule_of_state(run: RunFacts, right: Right, part: RegisterPart) -> RuleO
     is_held_by_refusal = part.status_history[-1].since <= (part.provisionally_refused_on or date.min)
     if is_held_by_refusal and part.awaits_decision:
         return RuleOfState(Grounds(PROVISIONAL_REFUSAL, kind=right.kind), is_of_act=False)
-    if part.state is State.FILED and _awaits_refusal(run, right, part):
+    if part.state is State.FILED and part.awaits and deadlines.has_later_step(run, right.id, part.office, {"refuse"}):
         return RuleOfState(Grounds(AWAITED_REFUSAL, kind=right.kind), is_of_act=False)
     if part.is_granted_tacitly or run.law.find_standing(right, part).unopposed_classes:
         return RuleOfState(Grounds(TACIT_GRANT, kind=right.kind), is_of_act=False)
+    is_open_to_opposition = part.state in OPPOSED_STATES or run.end_date < (part.opposable_until or date.min)
+    is_waiting = part.awaits_decision and not is_open_to_opposition
+    if is_waiting and deadlines.has_later_step(run, right.id, part.office, {"advertise", "grant"}):
+        return RuleOfState(Grounds(AWAITED_STEP, kind=right.kind), is_of_act=False)
     opposition = periods.find_opposition_period(right.kind, part, law)
     if part.phase is Phase.PENDING:
         return RuleOfState(opposition, is_of_act=True)
     return RuleOfState(periods.cite_paid_term(right.kind, part, law), is_of_act=False, other_grounds=(opposition,))
-
-
-def _awaits_refusal(run: RunFacts, right: Right, part: RegisterPart) -> bool:
-    """Return whether a step of the part's office refuses it, and had not been decided by the end."""
-    steps = run.uncut_run.requests.list_steps_on(right.id)
-    refusals = (step for step in steps if step.verb == "refuse" and step.office == part.office)
-    return bool(part.awaits) and any(not run.requests.get_step_or_entry_outcome(step.id) for step in refusals)
 
 
 def explain_state(run: RunFacts, right: Right, part: RegisterPart) -> Sentence | None:

@@ -96,6 +96,7 @@ PARTIAL_REFUSAL: Final = Clause("partial-refusal", EDITION_2027)
 EXAMINATION: Final = Clause("examination", EDITION_2027)
 STATED_DAYS: Final = Clause("stated-days", EDITION_2027_02)
 AWAITED_REFUSAL: Final = Clause("awaited-refusal", EDITION_2027_07)
+AWAITED_STEP: Final = Clause("awaited-step")
 PROVISIONAL_REFUSAL: Final = Clause("provisional-refusal", EDITION_2027_07)
 PUBLICATION_DAY: Final = Clause("publication-day", EDITION_2027_07)
 PRIORITY: Final = Clause(
