@@ -13,6 +13,8 @@ from ipchain.report.answers.states import qualify_uncertain_end
 from ipchain.report.answers.tags import collect_arguments
 from ipchain.report.answers.unverified import fact_is_unverified
 from ipchain.rights.dealings.royalties import ROYALTY_AFTER_END_FACT
+from ipchain.rights.legal_effects.doubtful_amounts import list_deciding_parts
+from ipchain.rights.legal_effects.standing import Standing
 from ipchain.rights.life_cycles.lifecycle import Phase
 from ipchain.rights.maintenance.accounts import DutyAccount
 from ipchain.rights.maintenance.duties import DutySchedule
@@ -76,12 +78,23 @@ def has_unsimulated_fees(run: RunFacts, right: Right, part: RegisterPart) -> boo
     return DutySchedule(ANNUAL_FEE, right, part, law).is_imposed
 
 
+def find_unknown_standings(run: RunFacts, account: DutyAccount) -> dict[OfficeId, Standing]:
+    """Find the statuses that are not known and decide the amount of an account."""
+    relatives = run.law.list_with_divisions(account.right.partition("/")[0])
+    family = [run.law.state.find_account_right(right.id, account.office) for right in relatives]
+    parts = list_deciding_parts(
+        account, family, run.end_date, lambda right, part: bool(run.law.find_standing(right, part).reason)
+    )
+    return {part.office: run.law.find_standing(right, part) for right, part in parts}
+
+
 def _rank_by_urgency(run: RunFacts, accounts: Iterable[DutyAccount]) -> list[DutyAccount]:
     """Return the accounts worth reporting, the most urgent first. One outside the scope may lack payments."""
     reportable = [
         account
         for account in accounts
         if account.state in _STATES_BY_URGENCY and not run.law.find_scope_limit(account.right, account.office)
+        if account.duty != ROYALTY or not find_unknown_standings(run, account)
     ]
     return sorted(reportable, key=lambda account: _STATES_BY_URGENCY.index(account.state))
 

@@ -5,6 +5,7 @@ from datetime import date
 from ipchain.report.answers import (
     duties,
 )
+from ipchain.report.answers.legal_names import name_all, name_place
 from ipchain.report.answers.missing_law import explain_missing_facts, find_missing_for_royalty
 from ipchain.report.answers.model import QuestionReply
 from ipchain.report.answers.reply_parts import find_steps_that_changed, reply_without_right
@@ -20,7 +21,7 @@ from ipchain.sentences.clauses import (
     join_with_and,
     question_clause,
 )
-from ipchain.sentences.sentence import Sentence
+from ipchain.sentences.sentence import Section, Sentence
 from ipchain.simulator.facts.run_facts import RunFacts
 
 
@@ -47,12 +48,15 @@ def answer_owed(run: RunFacts, question: Question) -> QuestionReply:
         if question.by in account.debtors
     ]
     missing_by_account = {account: find_missing_for_royalty(run, account) for account in accounts}
-    known_accounts = [account for account in accounts if not missing_by_account[account]]
+    standings = {account: duties.find_unknown_standings(run, account) for account in accounts}
+    known_accounts = [account for account in accounts if not (missing_by_account[account] or standings[account])]
     debts: list[tuple[str, int | None, str]] = []
     for account in accounts:
         act = run.steps[account.reference].act if account.reference in run.steps else None
         if missing_by_account[account] and isinstance(act, License):
             debts.append((act.licensor, None, account.currency))
+        elif standings[account]:
+            debts += ((creditor, None, account.currency) for creditor, _ in account.owed)
         else:
             debts += ((creditor, amount, account.currency) for creditor, amount in account.owed if amount != 0)
     overpayments = [(account.overpaid, account.currency) for account in known_accounts if account.overpaid]
@@ -70,8 +74,11 @@ def answer_owed(run: RunFacts, question: Question) -> QuestionReply:
         changing_ids = find_steps_that_changed(run, right_id, _get_payments_and_royalty_ends)
         step_ids += [step_id for step_id in changing_ids if run.steps[step_id].verb != "register"]
 
-    missing_facts = merge_missing_facts(*missing_by_account.values())
+    facts_of_statuses = (standing.missing_facts for account in accounts for standing in standings[account].values())
+    missing_facts = merge_missing_facts(*missing_by_account.values(), *facts_of_statuses)
     grounds = (*explain_missing_facts(run, missing_facts), *duties.explain_debt(run, known_accounts))
+    if offices := [office for account in accounts for office in standings[account]]:
+        grounds = (Section("law-effects")("status-unknown", places=name_all(run, name_place, offices)), *grounds)
     answer = join_clauses(clauses) if accounts else question_clause("nothing-played")
     return QuestionReply(question_text, value, answer, grounds, tuple(dict.fromkeys(step_ids)), {}, missing_facts)
 

@@ -3,7 +3,7 @@
 The export formats are in `register_files.st96` and `report.register_tables`.
 """
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date
 from typing import Final
 
@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from ipchain.foundation.names import OfficeId, RightId
 from ipchain.rights.corrections.name_changes import list_changed_names
+from ipchain.rights.legal_effects.doubtful_amounts import list_deciding_parts
 from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.legal_effects.scope import Absence
 from ipchain.rights.legal_effects.standing import find_known_rank_date, find_standing
@@ -117,6 +118,17 @@ def list_extracts(
     The rights are taken in order of entry, unless `only` selects some. `account_rights` are the families whose accounts
     include refused licences (`refused_licences`).
     """
+
+    def is_unknown(right: Right, part: RegisterPart) -> bool:
+        twins = walk_twins(right, twin_index, rights.get)
+        law = laws.get(part.office)
+        return law is not None and bool(find_standing(right, part, law.profile, on, absences, twins).reason)
+
+    def withhold_unknown_amount(account: DutyAccount, family: Sequence[Right]) -> DutyAccount:
+        if not list_deciding_parts(account, family, on, is_unknown):
+            return account
+        return replace(account, owed=tuple((creditor, None) for creditor, _ in account.owed))
+
     selected_rights = rights.values() if only is None else only
     for right in selected_rights:
         family = account_rights if account_rights and right.id in account_rights else None
@@ -135,12 +147,14 @@ def list_extracts(
                     extract = replace(extract, priority=replace(extract.priority, filed_on=None))
             if holding.office == EPO and is_validated(right.id, rights.get):
                 extract = replace(extract, has_passed_to_states=True)
-            accounts = (
-                tuple(list_accounts(account_right, law, on, (family or rights).get))
-                if account_right.items.duties
-                else ()
-            )
-            yield replace(extract, accounts=accounts) if accounts else extract
+            if account_right.items.duties:
+                find_right = (family or rights).get
+                relatives = list_family(account_right, find_right)
+                accounts = list_accounts(account_right, law, on, find_right)
+                extract = replace(
+                    extract, accounts=tuple(withhold_unknown_amount(account, relatives) for account in accounts)
+                )
+            yield extract
 
 
 def _build_extract(holding: Holding, rights: Mapping[RightId, Right], on: date, law: OfficeLaw) -> RegisterExtract:
