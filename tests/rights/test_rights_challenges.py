@@ -368,8 +368,13 @@ def test_a_decision_after_the_end_of_a_right_leaves_its_royalty_as_it_was():
 
 
 def test_a_royalty_that_stopped_with_its_goods_does_not_go_on_when_the_rest_ends():
-    steps = [filed(), act("license", f"{ROYALTY}, part_of: [9]"), "jump: 2 years", act("surrender", "part_of: [9]")]
-    holds([*steps, "jump: 3 years", act("surrender")], ["owed: {by: d, to: a, exactly: 200 EUR}"])
+    steps = [
+        filed(),
+        act("license", f"{ROYALTY}, part_of: [9]"),
+        "jump: 2 years",
+        act("surrender", "part_of: [9], consent: [d]"),
+    ]
+    holds([*steps, "jump: 3 years", act("surrender", "consent: [d]")], ["owed: {by: d, to: a, exactly: 200 EUR}"])
 
 
 @pytest.mark.slow
