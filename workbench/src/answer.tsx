@@ -325,9 +325,8 @@ function showProblem(): void {
   document.querySelector(".work .problem")?.scrollIntoView({ block: "nearest" });
 }
 
-/** The files that the text names and the page lacks: neither the storage nor a link has a dropped file. */
 const listMissingFiles = ({ problems }: Story) => [
-  ...new Set(problems.flatMap(({ inText }) => /^'(.+)' is not attached/.exec(inText.en)?.[1] ?? [])),
+  ...new Set(problems.flatMap(({ missingFile }) => missingFile || [])),
 ];
 
 function describeStatus(story: Story): string {

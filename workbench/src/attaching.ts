@@ -4,8 +4,8 @@ import { askForChoice } from "./dialog";
 import { getHoldingKeys, withRegisterFiles } from "./holdings";
 import { officeName, listOffices } from "./options";
 import type { Story } from "./story";
-import { put } from "./text";
-import { get, listScalars } from "./values";
+import { parseValues, put } from "./text";
+import { asText, get, listScalars } from "./values";
 import { formatList, say } from "./words";
 
 export const MAPPING = /\.mapping\.ya?ml$/i;
@@ -17,10 +17,11 @@ const nameOwnFile = (story: Story, name: string) => (story.original?.files.has(n
 const hasBytes = (file: Uint8Array | undefined, bytes: Uint8Array) =>
   file?.length === bytes.length && file.every((byte, i) => byte === bytes[i]);
 
-/** True if the text has this name as a value, or in a change such as `assume.KE=KE.yaml`. */
-export function namesFile({ data, text }: Story, name: string): boolean {
+/** True if the text, or the file that it extends, has this name as a value or in a change: `assume.KE=KE.yaml`. */
+export function namesFile({ data, text, files }: Story, name: string): boolean {
   if (!data) return text.includes(name);
-  return listScalars(data).some((value) => value === name || value.endsWith(`=${name}`));
+  const base = parseValues(new TextDecoder().decode(files.get(asText(data.extends))));
+  return listScalars([data, base ?? {}]).some((value) => value === name || value.endsWith(`=${name}`));
 }
 
 export const isNamedFile = (story: Story, name: string) =>

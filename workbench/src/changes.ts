@@ -1,16 +1,16 @@
 // The edits that the form's controls make to a story's text, each with the further edits that it requires.
 import { chooseFaultTimes, hasDates, withDealingsDated } from "./dates";
 import { canTakeDates, isCalendarLength, withDates } from "./dating";
+import { getEntryShape, chooseInitialValue, findNewPartyId, findWrittenForm, officeName, listOffices } from "./options";
 import {
-  getEntryShape,
-  chooseInitialValue,
-  findNewPartyId,
-  findWrittenForm,
-  officeName,
-  listOffices,
+  isTitleOutdated,
+  listOldNames,
+  splitAtName,
   withoutInvented,
-} from "./options";
-import { isTitleOutdated, listOldNames, splitAtName, withoutOutdatedLabels, withRightsRenamed } from "./prose";
+  withoutOutdatedLabels,
+  withRightsRenamed,
+} from "./prose";
+import { withPartyRenamed } from "./renames";
 import { update } from "./screen";
 import { type Group, type Key, type Row, type Shape, site } from "./site";
 import type { Story } from "./story";
@@ -35,7 +35,6 @@ import { say } from "./words";
 /** The filings that a new member of a needs file starts with. */
 export const DEFAULT_FILINGS = "10000";
 const INITIAL_RECORDAL_TIME = "14 days";
-const MAX_ID_LENGTH = 50;
 /** The keys whose value decides which other keys their group may have. */
 const MODEL_KEYS = ["protocol", "model", "decision"];
 /** In place of a group, these stand for its quota, not for its model. */
@@ -58,7 +57,7 @@ export function writeSlot(story: Story, path: Path, value: Value | undefined, ba
   const isPartyName = path[0] === "parties" && writtenKey === "name";
   const oldName = isPartyName || writtenKey === "words" ? asText(get(story.data, path)) : "";
   text = withRightsRenamed(withProseUpdated(text, story, oldName, asText(value)), oldName, asText(value));
-  if (isPartyName && value) text = withPartyRenamed(text, story, String(path[1]), asText(value));
+  if (isPartyName && value) text = withPartyRenamed(text, story.data, String(path[1]), asText(value));
   text = withReferences(text, story, value);
 
   const isLongPeriod = PERIOD_KEYS.includes(writtenKey) && isCalendarLength(asText(value));
@@ -98,29 +97,22 @@ export function withReferences(text: string, story: Story, value: Value | undefi
   let edited = withNamedIds(text, story, value);
   for (const id of listScalars(value)) {
     const owner = getOwn(story.latest?.answer.owners ?? {}, id);
-    if (owner && !get(story.data, ["parties", id])) edited = put(edited, ["parties", id], { name: owner });
+    if (owner && !get(story.data, ["parties", id])) edited = withOwnerAsParty(edited, id, owner);
     else if (/^party-\d+$/.test(id) && !story.text.includes(id)) edited = withParty(edited, id);
   }
   return edited;
 }
 
+/** Replace an imported owner's provisional id by that of its party, which is added if there is none yet. */
+function withOwnerAsParty(text: string, id: string, name: string): string {
+  const parties = Object.entries(asMapping(parseValues(text)?.parties));
+  const [partyId] = parties.find(([, party]) => get(party, ["name"]) === name) ?? [];
+  if (partyId) return withIdReplaced(text, id, partyId);
+  return withPartyRenamed(put(text, ["parties", id], { name }), null, id, name);
+}
+
 const withParty = (text: string, id: string) =>
   put(text, ["parties", id], { name: say("party-number", { number: id.replace("party-", "") }) });
-
-/** Give a party the id that is closest to its name: the ledger, and so a certificate, has only the id. */
-function withPartyRenamed(text: string, story: Story, oldId: string, name: string): string {
-  const listIds = (data: Mapping | null) => Object.keys(asMapping(data?.parties));
-  // The party may already have got the new id of a right.
-  const id = listIds(parseValues(text))[listIds(story.data).indexOf(oldId)] ?? oldId;
-  const unaccented = withoutInvented(name).normalize("NFKD").replace(/\p{M}/gu, "");
-  const stem =
-    unaccented
-      .slice(0, MAX_ID_LENGTH)
-      .match(/[A-Za-z0-9]+/g)
-      ?.join("-") ?? "";
-  const isFree = stem && !listIds(parseValues(text)).includes(stem);
-  return stem === id ? text : withIdReplaced(text, id, isFree ? stem : freshName(text, stem || "party"));
-}
 
 /** Write out the implicit id of each step that `value` refers to, so that the reference survives reordering. */
 function withNamedIds(text: string, story: Story, value: Value | undefined): string {

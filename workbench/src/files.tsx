@@ -69,7 +69,7 @@ async function detectRole(file: File): Promise<Role | undefined> {
 
 async function openFile(file: File): Promise<void> {
   const { story } = screen;
-  const name = sanitiseName(file.name);
+  const name = story && isNamedFile(story, file.name) ? file.name : sanitiseName(file.name);
   if (story && isNamedFile(story, name)) return attachNamedFile(story, name, await readBytes(file, MAX_FILE_BYTES));
   const office = OFFICE_FILE.exec(name)?.[1];
   if (story && office && listOffices(story.data).includes(office)) {

@@ -1,5 +1,6 @@
 // The options that a slot offers, and the initial value of a new one. Both follow from the schema and the story.
 import { stepNumber } from "./days";
+import { withoutInvented } from "./prose";
 import { type Group, type Key, type Shape, site } from "./site";
 import type { Story } from "./story";
 import { freshName } from "./text";
@@ -86,8 +87,6 @@ export function replaceIdsByNames(story: Story, text: string, data = story.data)
   return text.replace(quoted, (match, inner?: string) => names.get(inner ?? match) ?? match);
 }
 
-export const withoutInvented = (name: string) => name.replace(/ ?\(invented\)$/, "");
-
 /** The verb of a step, or the kind of a fault. */
 export function findVerb(list: string, entry: Mapping): Key | undefined {
   return getEntryShape(list).words.find((word) => Object.hasOwn(entry, word.key));
@@ -137,7 +136,7 @@ export function listOptions(story: Story, shape: Shape, verbs: string[] = []): O
         label: withoutInvented(asText(get(party, ["name"]))) || value,
       }));
       const owners = Object.entries(story.latest?.answer.owners ?? {}).map(([value, label]) => ({ value, label }));
-      return [...parties, ...owners.filter((owner) => parties.every(({ value }) => value !== owner.value))];
+      return [...parties, ...owners.filter((owner) => parties.every(({ label }) => label !== owner.label))];
     }
     case "step":
       return entries(data, "steps").flatMap((step, i) => {

@@ -48,7 +48,15 @@ export function RowProblems(props: {
 
 /** The warnings, and the errors that have no row in the form, because only the YAML shows what they are about. */
 export function OtherProblems({ story }: { story: Story }) {
-  if (story.isAnswered) return <Warnings story={story} />;
+  return (
+    <>
+      <ErrorsWithoutRow story={story} />
+      <Warnings story={story} />
+    </>
+  );
+}
+
+function ErrorsWithoutRow({ story }: { story: Story }) {
   return story.problems.map((problem, i) => {
     return (
       !hasRow(story, problem) && (
@@ -73,7 +81,10 @@ export function OtherProblems({ story }: { story: Story }) {
 
 function Warnings({ story }: { story: Story }) {
   const events = listEventLines(story, story.latest);
-  return story.latest?.answer.warnings.map(({ text, path }, i) => {
+  const warnings = story.isAnswered
+    ? story.latest?.answer.warnings
+    : story.warnings.map(({ inText, path }) => ({ text: inText, path }));
+  return warnings?.map(({ text, path }, i) => {
     const line = events.find((event) => isPathWithin(event.path, path));
     return (
       <p key={i} class="warning">

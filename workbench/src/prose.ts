@@ -6,7 +6,9 @@ import { asMapping, asText, entries, get, getEntryId, isSame, type Mapping, type
 
 const EVENT_LISTS = ["steps", "faults"];
 
-const splitWords = (name: string): string[] => name.replace(/\(invented\)$/, "").match(/[\p{L}\p{N}]{2,}/gu) ?? [];
+export const withoutInvented = (name: string) => name.replace(/ ?\(invented\)$/, "");
+
+const splitWords = (name: string): string[] => withoutInvented(name).match(/[\p{L}\p{N}]{2,}/gu) ?? [];
 const listFilings = (data: Mapping) => entries(data, "steps").map(({ register }) => asMapping(register));
 
 /** The keys and scalars inside a value. */

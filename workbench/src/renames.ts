@@ -1,8 +1,45 @@
-// Tells a rename from other edits. The form also replaces the ids that bear the old name, wherever they are used.
-import { asMapping, asText, entries, get, getEntryId, type Mapping } from "./values";
+// Gives a renamed party its new id, and tells a rename from other edits.
+import { listIds, withoutInvented } from "./prose";
+import { freshName, parseValues, withIdReplaced } from "./text";
+import { asMapping, asText, entries, get, getEntryId, listScalars, type Mapping } from "./values";
 
 type Data = Mapping | null;
 type Pair = [before: string, after: string];
+
+const MAX_ID_LENGTH = 50;
+/** The Latin letters that Unicode does not split into a plain one and an accent. */
+const PLAIN_LETTERS = new Map(Object.entries({ ß: "ss", æ: "ae", œ: "oe", ø: "o", đ: "d", ł: "l", ı: "i", þ: "th" }));
+/** An id of this form could not be told from an office code or a number that a later edit adds. */
+const AMBIGUOUS_ID = /^([A-Z]{2}|\d+)$/;
+
+/** The words of a name that can be written in an id, without accents. */
+function spellAsId(name: string): string {
+  const spell = (letter: string) => {
+    const plain = PLAIN_LETTERS.get(letter.toLowerCase()) ?? letter;
+    return letter === letter.toLowerCase() ? plain : plain.toUpperCase();
+  };
+  const unaccented = withoutInvented(name).normalize("NFKD").replace(/\p{M}/gu, "").replace(/\p{L}/gu, spell);
+  const words = unaccented.slice(0, MAX_ID_LENGTH).split(/[^\p{L}\p{N}]+/u);
+  return words.filter((word) => /^[A-Za-z0-9]+$/.test(word)).join("-");
+}
+
+/** Give a party the id that is closest to its name: the ledger, and so a certificate, has only the id. */
+export function withPartyRenamed(text: string, before: Data, oldId: string, name: string): string {
+  const data = parseValues(text) ?? {};
+  // The party may already have got the new id of a right.
+  const id = pairIds(indexParties(before), indexParties(data)).find(([first]) => first === oldId)?.[1] ?? oldId;
+  const stem = spellAsId(name);
+  const isFree = stem && !AMBIGUOUS_ID.test(stem) && withIdReplaced(text, stem, "") === text;
+  const newId = isFree || stem === id ? stem : freshName(text, stem || "party");
+
+  // A step or question may also call the party by its name, or in another case.
+  const oldName = withoutInvented(asText(get(before, ["parties", oldId, "name"])));
+  const ids = [...listIds(data), ...entries(data, "steps").map((step) => step.id)];
+  const spellings = listScalars([data.steps ?? [], data.ask ?? []]).filter(
+    (value) => value && !ids.includes(value) && (value === oldName || value.toLowerCase() === oldId.toLowerCase()),
+  );
+  return [...new Set([id, ...spellings])].reduce((edited, from) => withIdReplaced(edited, from, newId), text);
+}
 
 /** Pair each id with itself, or else with the new id that has taken its place. */
 function pairIds(before: Map<unknown, string>, after: Map<unknown, string>): Pair[] {

@@ -34,9 +34,13 @@ export function buildRequest(name: string, written: string, seeds = COMPARED_SEE
   return { name, text, seeds, wall_time_us: RUN_TIMEOUT_S * 1e6 };
 }
 
-/** True for a run of this text, and of those files that the text names. */
+/** The file that a text extends may name any other. */
+export const mayNeedFile = (text: string, name: string) => text.includes(name) || /\bextends\b/.test(text);
+
+/** True for a run of this text, and of those files that it may need. */
 export function isRunOf(run: Run | null, text: string, files: Files): boolean {
-  const isFileCurrent = ([name, bytes]: [string, Uint8Array]) => run?.files.get(name) === bytes || !text.includes(name);
+  const isFileCurrent = ([name, bytes]: [string, Uint8Array]) =>
+    run?.files.get(name) === bytes || !mayNeedFile(text, name);
   return run?.text === text && [...files].every(isFileCurrent);
 }
 

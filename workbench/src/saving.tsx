@@ -9,8 +9,8 @@ import { asNoResult, NoResult } from "./python";
 import { saveReport } from "./report";
 import type { Certificates } from "./site";
 import type { Run, Story } from "./story";
-import { drop } from "./text";
-import { entries, isSame } from "./values";
+import { drop, put } from "./text";
+import { entries, isSame, type Path } from "./values";
 import { localise, say, explainNoResult } from "./words";
 
 export async function share(story: Story): Promise<void> {
@@ -83,7 +83,11 @@ function listSkippedPaths({ isAnswered, latest }: Story) {
 
 /** Save the scenario as it ran, and offer the files that it needs. */
 function saveScenario(story: Story): void {
-  const text = listSkippedPaths(story).reduceRight(drop, story.own.text);
+  const { text: ownText, data } = story.own;
+  // The expectations of a file that the text extends can only be replaced.
+  const leaveOut = (text: string, path: Path) =>
+    path[0] === "expect" && data && !data.expect ? put(text, ["expect"], []) : drop(text, path);
+  const text = listSkippedPaths(story).reduceRight(leaveOut, ownText);
   save(`${story.name}.${story.isNeeds ? "needs" : "ipchain"}.yaml`, text);
   const files = [...story.files].filter(([name]) => namesFile(story, name));
   if (files.length > 0) openDialog(say("files-needed"), () => <FileButtons files={files} />);

@@ -16,7 +16,8 @@ import {
 import { LawOnFile } from "./country";
 import { openDialog, closeDialogThen, ChoiceButton, useSearch } from "./dialog";
 import { hasSlots, type Line, modelKey, modelPath, MODEL_KEYS, settingKeys } from "./lines";
-import { chooseInitialValue, officeName, listOffices, withoutInvented } from "./options";
+import { chooseInitialValue, officeName, listOffices } from "./options";
+import { withoutInvented } from "./prose";
 import { getCountryName, findOffices } from "./offices";
 import { RowProblems } from "./problems";
 import { DetailMenu, MoreButton } from "./rows";

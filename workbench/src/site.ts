@@ -240,7 +240,7 @@ export interface Answer {
   };
   picture: Localized | null;
   rights: { id: string; words: string; owner: string; office: string; isImported: boolean }[];
-  /** The names of the imported owners that are no parties, by the ids that they get once a slot names them. */
+  /** The names of the imported owners that are no parties, by provisional ids. */
   owners: Record<string, string>;
   registers: { office: string; taken: number; refused: number; remarks: Localized[] }[];
   durationS: number;
@@ -261,12 +261,15 @@ export interface SlotError {
   encodings: [encoding: string, names: string][];
   /** The value has no effect. */
   isUnused: boolean;
+  /** A file that the user has yet to drop on the page: neither the storage nor a link has one. */
+  missingFile: string;
 }
 
-/** An answer, or problems, or neither if the time was up. */
+/** An answer, or errors with the warnings, or neither if the time was up. */
 export interface Reply {
   answer: Answer | null;
   problems: SlotError[];
+  warnings: SlotError[];
 }
 
 /** The texts of certificates and of their keys, by file name; or why there are none. */

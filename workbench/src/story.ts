@@ -14,6 +14,7 @@ import {
   listHintNames,
   loadAllSeedsRun,
   locateProblems,
+  mayNeedFile,
   type Problem,
   type Run,
   storeAllSeedsRun,
@@ -29,6 +30,7 @@ import {
   type Reply,
   findShipped,
   site,
+  type SlotError,
 } from "./site";
 import { isNeedsFile, parseValues, withoutValues, withSwitchToggled } from "./text";
 import { get, isSame, type Mapping } from "./values";
@@ -72,6 +74,8 @@ export class Story extends Draft {
   /** Why the hints of the latest run are incomplete. */
   hintFailure: NoResult | null = null;
   problems: Problem[] = [];
+  /** The warnings that came with the `problems`. An answer has its own. */
+  warnings: Problem[] = [];
   /** Set while Python starts or works for this story. */
   work: "starting" | Progress | null = null;
   failure: NoResult | null = null;
@@ -260,14 +264,16 @@ export class Story extends Draft {
       const run = this.cacheRun({ text, data, files, seeds, answer: reply.answer, hints: new Map() });
       this.showRun(run);
       if (isAllSeeds) this.keepAllSeedsRun(run);
-    } else if (reply.problems.length > 0) this.showProblems(addPaths(reply.problems, data ? text : ""));
+    } else if (reply.problems.length > 0) this.showProblems(reply);
     else if (!isCheck) this.failure = new NoResult("too-long");
     update();
     this.scheduleHints();
   }
 
   /** Show the errors. Values that an edit in the form has left without effect go instead, as part of that edit. */
-  private showProblems(problems: Problem[]): void {
+  private showProblems(reply: Reply): void {
+    const locate = (found: SlotError[]) => addPaths(found, this.data ? this.text : "");
+    const problems = locate(reply.problems);
     const isFormEdit = this.isOneFormEditFrom(this.latest?.text);
     const paths = problems.map(({ path }) => path);
     const wereUsed = paths.every(
@@ -277,6 +283,7 @@ export class Story extends Draft {
     const text = isRemovable ? withoutValues(this.text, paths) : this.text;
     if (text === this.text) {
       this.problems = problems;
+      this.warnings = locate(reply.warnings);
       this.shownRun = null;
     } else {
       this.setText(text);
@@ -292,7 +299,7 @@ export class Story extends Draft {
   /** Make its reports, and store it for a reload, unless it was discarded or has files that a reload loses. */
   private keepAllSeedsRun(run: Run): void {
     const hasOwnFiles = [...run.files.keys()].some(
-      (file) => run.text.includes(file) && !this.original?.files.has(file),
+      (file) => mayNeedFile(run.text, file) && !this.original?.files.has(file),
     );
     const storeRun = () => !hasOwnFiles && this.runs.includes(run) && storeAllSeedsRun(this.name, run);
     storeRun();
@@ -392,6 +399,7 @@ export class Story extends Draft {
   protected onChange(isEdit: boolean): void {
     this.data = parseValues(this.text);
     this.problems = [];
+    this.warnings = [];
     this.newEdition = "";
     this.failure = this.hintFailure = null;
     this.isRunRequested = false;

@@ -7,9 +7,8 @@ import pytest
 import ipchain
 from ipchain.scenario.files import find_scenario
 from tests.support.paths import ROOT
-from tests.support.workbench.checks import downloaded, text_of
+from tests.support.workbench.checks import downloaded, rewrite, text_of
 from tests.support.workbench.tasks import link
-from tests.support.workbench.users import IS_SETTLED
 
 COLUMNS = "Application number,Mark,Status,Filing date,Registration date,Expiry date,Owner,Nice classes\n"
 REGISTER = f"""{COLUMNS}\
@@ -19,6 +18,7 @@ REGISTER = f"""{COLUMNS}\
 SECOND = f"{COLUMNS}6001,SECOND,Registered,2019-03-04,2019-09-02,2029-03-04,Old Mill Ltd,7;8\n"
 CERTIFICATES = ROOT / "tests" / "interop" / "certificates"
 GALLERY = (ROOT / "workbench" / "tests" / "questions.txt").read_text(encoding="utf-8").split()
+NEEDS = "three-offices"
 
 
 def write(folder, name, text):
@@ -85,6 +85,17 @@ def test_the_portfolio_of_an_owner_in_a_dropped_register_names_its_mark(user, tm
     assert "KESTREL" in user.answer()
 
 
+def test_an_imported_owner_gets_the_id_that_a_rename_gives(user, tmp_path):
+    start(user, "portfolio")
+    user.give("Choose a file", write(tmp_path, "register.csv", SECOND.replace("Old Mill Ltd", "Ørsted A/S")))
+    user.press("UKIPO")
+    user.answer()
+    user.choose("Question: party", "Ørsted A/S")
+
+    assert "SECOND" in user.answer()
+    assert "Orsted-A-S:" in text_of(user)
+
+
 def test_the_portfolio_starter_names_its_mark_and_the_country(user):
     answer = start(user, "portfolio", "Kenya")
 
@@ -118,6 +129,34 @@ def test_a_later_register_replaces_an_earlier_one_only_if_the_user_says_so(user,
     user.press(choice)
 
     user.wait("(records) => document.querySelector('.setting .outcome').innerText.includes(records)", records)
+
+
+@pytest.mark.parametrize(
+    "name", ["登记簿【1】.csv", f"{'export-of-the-register-' * 4}2031.csv"], ids=["brackets", "long"]
+)
+def test_the_page_takes_the_file_that_it_asks_for(user, tmp_path, name):
+    user.go(link(f"ipchain: 1\noffices: [GB, EM]\nholdings: {{GB: {name}}}\n"))
+    assert name in user.see(".status.wrong")
+    user.give("Choose a file", write(tmp_path, name, REGISTER))
+    user.wait("() => document.querySelector('dialog, main:not(.stale)')")
+
+    assert not user.read("dialog")
+    assert "2 of 2" in user.read(".setting .outcome")
+
+
+def test_the_register_of_an_extended_scenario_is_attached_replaced_and_saved(user, tmp_path):
+    base = "ipchain: 1\noffices: [GB, EM]\nduration: 20 s\nholdings: {GB: register.csv}\n"
+    user.go(link("ipchain: 1\nextends: base.yaml\n"))
+    user.see(".status.wrong")
+    user.give("Choose a file", write(tmp_path, "base.yaml", base), write(tmp_path, "register.csv", REGISTER))
+    user.wait("() => document.querySelector('dialog, main:not(.stale)')")
+    assert not user.read("dialog")
+    first_hash = read_trace_hash(user)
+
+    user.give("Choose a file", write(tmp_path, "register.csv", SECOND))
+    user.press("Replace")
+    user.answer()
+    assert ipchain.run(save_all(user, tmp_path / "saved")).trace_hash == read_trace_hash(user) != first_hash
 
 
 def test_a_second_download_of_the_keys_and_a_certificate_in_a_mail_are_recognised(user, tmp_path):
@@ -156,6 +195,46 @@ def test_a_party_whose_id_is_a_key_of_the_format_can_be_renamed(user):
     assert "to: Kestrel-GmbH" in text_of(user)
 
 
+SALE = """\
+ipchain: 1
+offices: [EM, GB]
+parties: {alice: {name: Alice Ltd}, bob: {}}
+steps:
+  - {at: 5 s, register: {right: nova, kind: trade-mark, at_office: EM, owner: alice, words: NOVA}}
+  - {id: sale, at: 9 s, assign: {right: nova, at_office: EM, from: alice, to: bob}}
+"""
+
+
+def rename_party(user, text, party, *names):
+    """Return the text after these renames. Nothing waits for a run."""
+    user.go(link(text))
+    user.press("All settings")
+    for name in names:
+        user.type(party, name)
+    return text_of(user)
+
+
+@pytest.mark.parametrize("name", ["1号店", "EM", "sale"])
+def test_a_second_rename_changes_only_the_party(user, name):
+    text = rename_party(user, SALE, "Party 1", name, "Kestrel")
+
+    assert text == SALE.replace("Alice Ltd", "Kestrel").replace("alice", "Kestrel")
+
+
+@pytest.mark.parametrize(
+    ("name", "party_id"), [("Ørsted A/S", "Orsted-A-S"), ("Weiß 7天", "Weiss"), ("B站", "party-1")]
+)
+def test_the_id_of_a_renamed_party_has_no_broken_word(user, name, party_id):
+    assert f"to: {party_id}}}" in rename_party(user, SALE, "Party 2", name)
+
+
+@pytest.mark.parametrize("spelling", ["Alice Ltd", "Alice"])
+def test_a_rename_follows_a_step_that_names_the_party_in_another_way(user, spelling):
+    text = rename_party(user, SALE.replace("owner: alice", f"owner: {spelling}"), "Party 1", "Kestrel")
+
+    assert "owner: Kestrel," in text
+
+
 def test_what_the_page_skips_is_left_out_of_the_saved_file(user, tmp_path):
     text = find_scenario("cable-cut").raw.decode().partition("\nexpect:")[0]
     text += """
@@ -173,20 +252,46 @@ ask: [{owner: aurora-mark, but_for: [gone, cable-cut]}, outcome: gone, status: a
     assert ipchain.run(scenario).trace_hash == read_trace_hash(user)
 
 
-@pytest.mark.parametrize("name", GALLERY)
+def test_the_saved_file_sets_aside_what_the_page_does_of_an_extended_scenario(user, tmp_path):
+    base = f"{SALE}expect: [{{outcome: {{step: sale, is: final}}, within: 15 s}}]\n"
+    user.go(link("ipchain: 1\nextends: base.yaml\nduration: 12 s\n"))
+    user.see(".status.wrong")
+    user.give("Choose a file", write(tmp_path, "base.yaml", base))
+    user.see("main:not(.stale) .warning")
+
+    assert ipchain.run(save_all(user, tmp_path / "saved")).trace_hash == read_trace_hash(user)
+
+
+@pytest.mark.parametrize("name", [name for name in GALLERY if name != NEEDS])
 def test_a_saved_scenario_of_the_gallery_runs_and_gives_the_answer_of_the_page(user, tmp_path, name):
     user.go(name)
-    user.wait(IS_SETTLED)
+    user.answer()
+    if user.read(".comparison"):
+        # An edited comparison runs one seed instead of all.
+        rewrite(user, lambda text: f"{text}# mine\n")
+        user.answer()
     shown = user.read("#answer")
 
-    if name == "three-offices":
-        # Advice takes a minute. The page's answer was computed from this very text.
-        assert save_all(user, tmp_path, "Save requirements").read_bytes() == find_scenario(name).raw
-        return
     scenario = ipchain.load(save_all(user, tmp_path))
     if scenario.compares:
-        seed_count = int(re.search(r"Seeds run: (\d+)", shown)[1])
-        table = ipchain.compare(scenario.with_seeds(scenario.seeds[:seed_count]), jobs=1).answer.table
+        table = ipchain.compare(scenario.with_seeds(scenario.seeds[:1]), jobs=1).answer.table
+        assert table.rows
         assert all(field.text.en in shown for row in table.rows for field in row.fields)
     else:
         assert ipchain.run(scenario).trace_hash == read_trace_hash(user)
+
+
+def test_the_saved_needs_are_those_on_which_the_page_advises(user, tmp_path):
+    user.go(NEEDS)
+    user.answer()
+
+    assert save_all(user, tmp_path, "Save requirements").read_bytes() == find_scenario(NEEDS).raw
+
+
+@pytest.mark.broad
+def test_the_saved_needs_give_the_advice_of_the_page(user, tmp_path):
+    user.go(NEEDS)
+    shown = user.answer()
+    advice = ipchain.advise(save_all(user, tmp_path, "Save requirements"), jobs=1)
+
+    assert shown == advice.answer.text("en")

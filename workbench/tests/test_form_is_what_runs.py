@@ -84,3 +84,19 @@ def test_an_edit_drops_the_values_that_it_leaves_without_effect(user):
 
     user.press("Undo")
     assert user.run("() => document.querySelector('textarea').value") == WEIGHTED
+
+
+@pytest.mark.parametrize(
+    "mistake",
+    [
+        "faults: [{at: 9 s, crash: FR}]\n",
+        "ask: {owner: kestrel}\n",
+        "governance: {quota: 100 %}\nsweep: {governance.quota: [1/2, 2/3]}\n",
+    ],
+    ids=["fault", "question", "replaced-setting"],
+)
+def test_a_warning_stays_in_view_beside_an_error(user, mistake):
+    user.go(link(f"{STORY}language: fr\n{mistake}"))
+    user.see(".problem")
+
+    assert "fr" in user.read(".warning")

@@ -1,9 +1,8 @@
 """Builds the data that the workbench's page shows for a run, a comparison or advice."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import chain, count, pairwise
+from itertools import count, pairwise
 from typing import Final
-from unicodedata import normalize
 
 from msgspec import Struct, structs
 
@@ -26,7 +25,6 @@ from ipchain.scenario.completing.questions import has_written_question, list_que
 from ipchain.scenario.model import Scenario
 from ipchain.scenario.sections.holdings import Holdings
 from ipchain.scenario.sections.questions import Question
-from ipchain.scenario.yaml.values import hyphenate
 from ipchain.sentences.catalogue import Language
 from ipchain.sentences.clauses import as_clause, as_sentence
 from ipchain.sentences.localized import LocalizedText, with_translations
@@ -51,7 +49,6 @@ from ipchain.tools.workbench.slot_errors import translate_or_keep_english
 
 _MAX_RIGHTS: Final = 200
 """How many rights of each register file a drop-down offers."""
-_MAX_ID_LENGTH: Final = 50
 
 say: Final = Section("workbench")
 
@@ -147,7 +144,7 @@ class AnswerView(Struct, frozen=True, kw_only=True, rename="camel"):
     picture: Mapping[Language, str] | None = None
     rights: tuple[RightOption, ...] = ()
     owners: Mapping[str, str] = {}
-    """The names of the imported owners that are no parties, by the ids that they get once a slot names them."""
+    """The names of the imported owners that are no parties, by provisional ids."""
     registers: tuple[ImportSummary, ...] = ()
     duration_s: int = 0
     trace_hash: str = ""
@@ -338,13 +335,8 @@ def _choose_owner_ids(scenario: Scenario) -> dict[str, str]:
     parties = {party.id for party in scenario.parties}
     rights = (right for holdings in scenario.holdings for right in holdings.rights[:_MAX_RIGHTS])
     names = dict.fromkeys(owner for right in rights for owner in right.owners if owner not in parties)
-    ids: dict[str, str] = {}
-    for name in names:
-        stem = hyphenate(normalize("NFKD", name).encode("ascii", "ignore").decode())[:_MAX_ID_LENGTH]
-        numbered_ids = (f"{stem or 'owner'}-{number}" for number in count(1))
-        candidates = chain([stem] if stem else [], numbered_ids)
-        ids[name] = next(free for free in candidates if free not in parties and free not in ids.values())
-    return ids
+    numbered_ids = (f"owner-{number}" for number in count(1))
+    return dict(zip(names, (free for free in numbered_ids if free not in parties), strict=False))
 
 
 def _list_right_options(run: RunFacts, owner_ids: Mapping[str, str]) -> tuple[RightOption, ...]:

@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from msgspec import Struct
 
 from ipchain.api.scenario import Scenario
-from ipchain.problems import OVERRIDE_SOURCE, Position, Problem, ScenarioError, has_errors
+from ipchain.problems import OVERRIDE_SOURCE, Position, Problem, ScenarioError
 from ipchain.scenario import model
 from ipchain.scenario.files import SUFFIX, ScenarioSource, is_needs_file, make_source_in_memory
 from ipchain.scenario.loader import load, load_dropping_unfit_questions
@@ -78,11 +78,16 @@ def load_edited(
         story = load(source, overrides=lists.build_overrides())
     except ScenarioError:
         story, question_problems = _load_valid_part(source, lists)
-    _refuse_replaced_settings(story)
+    unfit = [(error, _find_skipped_path(error, tree)) for error in question_problems if error.severity == "error"]
+    # The first question is never skipped: no other may be answered in its place.
+    errors = [*_list_replaced_settings(story), *(error for error, path in unfit if not path)]
+    advice = select_warnings((*story.warnings, *question_problems))
+    if errors:
+        raise ScenarioError([*errors, *advice])
 
-    # The overrides are ours, so what is said of them is not for the user.
-    warnings = [_build_warning(problem, tree) for problem in story.warnings if problem.file != OVERRIDE_SOURCE]
-    warnings += _skip_unfit_questions(question_problems, tree, source.path)
+    warnings = [_build_warning(problem, tree) for problem in advice]
+    for problem, path in unfit:
+        warnings.append(WarningView(_build_remark("not-asked", problem, source.path), path, is_skipped=True))
     set_aside = {}
     for key, remark in ((_SWITCHES, "not-switched"), (_EXPECT, "set-aside")):
         for index, problem in lists.ignored[key].items():
@@ -91,37 +96,32 @@ def load_edited(
             if key == _EXPECT:
                 set_aside[index] = reason
 
-    if has_errors(question_problems):
+    if unfit:
         valid_questions: list[YamlData] = [encode_question(question) for question in story.ask]
         overrides = (*story.overrides, f"ask={format_inline_yaml(valid_questions)}")
         story = load(source, overrides=overrides)
     return LoadedText(Scenario(story), tuple(warnings), set_aside)
 
 
-def _skip_unfit_questions(problems: Iterable[Problem], tree: Node | None, file: str) -> Iterator[WarningView]:
-    """Warn of each further question and each change under `but_for` that does not fit.
-
-    Raises ScenarioError for the first question: no other may be answered in its place.
-    """
-    for problem in problems:
-        path = _find_path(tree, problem.spot)
-        if problem.severity != "error":
-            yield _build_warning(problem, tree)
-        elif "but_for" in path:
-            yield WarningView(_build_remark("not-asked", problem, file), path, is_skipped=True)
-        elif path[1:] and isinstance(path[1], int) and path[1] > 0:
-            yield WarningView(_build_remark("not-asked", problem, file), path[:2], is_skipped=True)
-        else:
-            raise ScenarioError([problem])
+def select_warnings(problems: Iterable[Problem]) -> list[Problem]:
+    """Return the warnings for the user. The overrides are ours, so what is said of them is left out."""
+    return [problem for problem in problems if problem.severity != "error" and problem.file != OVERRIDE_SOURCE]
 
 
-def _refuse_replaced_settings(story: model.Scenario) -> None:
-    """Raise ScenarioError for each setting that every compared option replaces: the form would show it as in force."""
+def _find_skipped_path(error: Problem, tree: Node | None) -> TreePath:
+    """Return the path of the further question or the change under `but_for` that has this error. Else it is empty."""
+    path = _find_path(tree, error.spot)
+    if "but_for" in path:
+        return path
+    return path[:2] if path[1:] and isinstance(path[1], int) and path[1] > 0 else ()
+
+
+def _list_replaced_settings(story: model.Scenario) -> Iterator[Problem]:
+    """Yield an error for each setting that every compared option replaces: the form would show it as in force."""
     if story.compare is None:
         return
     tree = parse_written_tree(story)
     cells = [build_cell_tree(tree, cell.choice) for cell in story.compare.cells]
-    errors = []
     for section, model_key in _MODEL_KEYS.items():
         values = (cell.get(section) for cell in cells)
         used_positions = {position for value in values if value for position in _walk_positions(value)}
@@ -129,9 +129,7 @@ def _refuse_replaced_settings(story: model.Scenario) -> None:
             is_own = entry.key.spot.source.name == story.path
             if is_own and entry.key.text != model_key and used_positions.isdisjoint(_walk_positions(entry.value)):
                 message = f"'{entry.key.text}' has no effect: every compared option replaces it"
-                errors.append(Problem("E209", entry.key.spot, message, "remove it", is_unused=True))
-    if errors:
-        raise ScenarioError(errors)
+                yield Problem("E209", entry.key.spot, message, "remove it", is_unused=True)
 
 
 def _load_valid_part(source: ScenarioSource, lists: _OptionalLists) -> tuple[model.Scenario, list[Problem]]:

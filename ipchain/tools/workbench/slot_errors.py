@@ -34,7 +34,8 @@ class SlotError(Struct, frozen=True, rename="camel"):
 
     `message` and `suggestion` appear at the slot; `in_text` is the loader's wording, shown beside the YAML.
     `encodings` are those to choose from for a register, each with names as it reads them.
-    `is_unused` says that the value has no effect, so that the page can remove it.
+    `is_unused` says that the value has no effect, so that the page can remove it. `missing_file` is the name of a file
+    that the user has yet to drop on the page.
     """
 
     code: str
@@ -47,6 +48,7 @@ class SlotError(Struct, frozen=True, rename="camel"):
     keys: tuple[str, ...]
     encodings: tuple[tuple[str, str], ...] = ()
     is_unused: bool = False
+    missing_file: str = ""
 
 
 def build_slot_error(problem: Problem, file: str) -> SlotError:
@@ -64,6 +66,7 @@ def build_slot_error(problem: Problem, file: str) -> SlotError:
         keys=() if problem.is_fixed_elsewhere else _list_quoted_keys(f"{problem.message} {problem.note}"),
         encodings=tuple(_ENCODING_CHOICE.findall("\n".join(problem.advice))),
         is_unused=problem.is_unused,
+        missing_file=problem.subject if problem.code == "E103" else "",
     )
 
 
