@@ -271,7 +271,9 @@ class FirefoxMouse(User):
     def type(self, name, text, within="body"):
         from selenium.webdriver import Keys
 
-        self.find(name, within).send_keys(Keys.CONTROL, "a", Keys.NULL, text, Keys.ENTER)
+        field = self.find(name, within)
+        field.send_keys(Keys.CONTROL, "a")  # `Keys.NULL` does not release Control, but the end of a call does
+        field.send_keys(text, Keys.ENTER)
         self.cost += 1
 
     def give(self, name, *paths):
