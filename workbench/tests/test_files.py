@@ -144,6 +144,7 @@ def test_the_page_takes_the_file_that_it_asks_for(user, tmp_path, name):
     assert "2 of 2" in user.read(".setting .outcome")
 
 
+@pytest.mark.broad
 def test_the_register_of_an_extended_scenario_is_attached_replaced_and_saved(user, tmp_path):
     base = "ipchain: 1\noffices: [GB, EM]\nduration: 20 s\nholdings: {GB: register.csv}\n"
     user.go(link("ipchain: 1\nextends: base.yaml\n"))
@@ -252,6 +253,7 @@ ask: [{owner: aurora-mark, but_for: [gone, cable-cut]}, outcome: gone, status: a
     assert ipchain.run(scenario).trace_hash == read_trace_hash(user)
 
 
+@pytest.mark.broad
 def test_the_saved_file_sets_aside_what_the_page_does_of_an_extended_scenario(user, tmp_path):
     base = f"{SALE}expect: [{{outcome: {{step: sale, is: final}}, within: 15 s}}]\n"
     user.go(link("ipchain: 1\nextends: base.yaml\nduration: 12 s\n"))
