@@ -273,7 +273,8 @@ class FirefoxMouse(User):
 
         field = self.find(name, within)
         field.send_keys(Keys.CONTROL, "a")  # `Keys.NULL` does not release Control, but the end of a call does
-        field.send_keys(text, Keys.ENTER)
+        field.send_keys(text)
+        field.send_keys(Keys.ENTER)  # the page is not redrawn between the keys of one call
         self.cost += 1
 
     def give(self, name, *paths):
