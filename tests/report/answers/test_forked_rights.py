@@ -5,6 +5,7 @@ from functools import cache
 import pytest
 
 import ipchain
+from tests.support.wording.sentences import pattern
 
 pytestmark = pytest.mark.slow
 
@@ -77,7 +78,7 @@ def test_an_office_answers_a_query_from_its_own_copy(result):
 def test_what_the_copies_differ_on_is_not_known(result, question):
     answer = result.ask(*question)
     assert answer.value == "unknown"
-    assert "copies of the ledger differ" in str(answer)
+    assert pattern("ask.copies-differ-on").search(str(answer))
 
 
 def test_what_the_copies_agree_on_is_answered(result):
@@ -95,7 +96,7 @@ def test_the_owner_in_each_copy_is_named(result, right):
 
 
 def test_an_owner_is_not_said_to_be_free_of_a_pledge_that_one_copy_has(result):
-    assert "copies of the ledger differ" in str(result.ask("owner", "pledged"))
+    assert pattern("ask.copies-differ-on").search(str(result.ask("owner", "pledged")))
 
 
 def test_a_portfolio_has_no_right_on_which_the_copies_differ(result):

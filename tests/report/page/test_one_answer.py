@@ -11,6 +11,7 @@ import pytest
 import ipchain
 from tests.support.cli.commands import ipchain as run_command
 from tests.support.report.page_reader import BROKEN_WORDS, PHONE, Reading, everything_open, opened_browser
+from tests.support.wording.sentences import wording
 
 pytestmark = pytest.mark.slow
 
@@ -169,8 +170,13 @@ def test_a_sale_of_a_right_that_only_one_copy_has_is_in_the_legal_section(open_r
 @pytest.mark.parametrize(
     ("name", "fact"),
     [
-        ("licence", "Licensees of record at the end the copies differ: Bob at Office QO, none at Office QP"),
-        ("withdrawal", "Status of record at the end: not known, because the copies differ"),
+        (
+            "licence",
+            wording("rights.fact-licensees")
+            + " "
+            + wording("rights.copies-differ", copies="Bob at Office QO, none at Office QP"),
+        ),
+        ("withdrawal", wording("rights.fact-status", status=wording("rights.differs-by-copy"))),
     ],
 )
 def test_a_fact_on_which_the_copies_differ_says_so(open_report, name, fact):
@@ -264,8 +270,8 @@ def test_a_query_names_no_owner_of_record_whom_the_office_has_not_recorded():
         f"  - {{id: at-{code.lower()}, at: 30 s, query: {{right: nova, at_office: {code}}}}}\n" for code in ("EM", "GB")
     )
     result = ipchain.run(ipchain.load(SCENARIOS["portfolio"].replace("ask: {portfolio: Bob}\n", queries)))
-    assert "the owner of record is Bob" in str(result.ask("outcome", "at-em"))
-    assert "the owner on the ledger is Bob" in str(result.ask("outcome", "at-gb"))
+    assert wording("law.asked-owner", owners="Bob") in str(result.ask("outcome", "at-em"))
+    assert wording("law.asked-owner-on-ledger", owners="Bob") in str(result.ask("outcome", "at-gb"))
 
 
 # ---- the page and the other outputs
