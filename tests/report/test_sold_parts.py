@@ -383,7 +383,7 @@ def test_a_sold_class_is_no_rival_of_the_classes_that_are_left():
 def test_the_workbench_offers_the_owner_at_the_office_of_filing():
     sale = step("2029-02-06", "assign", "GB", "from: Ann, to: Bob, territory: [GB]")
 
-    assert [option.owner for option in _list_right_options(read_facts(sale))] == ["Bob"]
+    assert [option.owner for option in _list_right_options(read_facts(sale), {})] == ["Bob"]
 
 
 @pytest.mark.parametrize("mode", ["one-title", "separate"])
