@@ -75,7 +75,7 @@ def load_edited(
     lists = _OptionalLists(tree, source.path, switches, override)
     question_problems: list[Problem] = []
     try:
-        story = load(source, overrides=lists.build_overrides())
+        story = load(source, overrides=lists.build_overrides(), code=source.code_access)
     except ScenarioError:
         story, question_problems = _load_valid_part(source, lists)
     unfit = [(error, _find_skipped_path(error, tree)) for error in question_problems if error.severity == "error"]
@@ -99,7 +99,7 @@ def load_edited(
     if unfit:
         valid_questions: list[YamlData] = [encode_question(question) for question in story.ask]
         overrides = (*story.overrides, f"ask={format_inline_yaml(valid_questions)}")
-        story = load(source, overrides=overrides)
+        story = load(source, overrides=overrides, code=source.code_access)
     return LoadedText(Scenario(story), tuple(warnings), set_aside)
 
 
