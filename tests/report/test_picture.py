@@ -266,13 +266,13 @@ def test_two_close_days_are_drawn_wider_than_half_a_year():
 
 @pytest.mark.broad
 @pytest.mark.parametrize(
-    ("overrides", "day", "reaches"), [((), "16 Jul", False), (("dated_by=receipt",), "15 Jan", True)]
+    ("overrides", "day", "reaches"), [((), "16 Jul 2026", False), (("dated_by=receipt",), "15 Jan 2026", True)]
 )
 def test_a_question_of_rank_shows_the_filings_of_one_priority_and_its_last_day(overrides, day, reaches):
     shown = view(played("priority-race", *overrides))
     rows = rows_of(shown)
     assert {name: row.answer for name, row in rows.items()} == dict.fromkeys(
-        ("IP Australia", "CNIPA", "EUIPO"), "15 Jan"
+        ("IP Australia", "CNIPA", "EUIPO"), "15 Jan 2026"
     ) | {"JPO": day}
     assert [name for name, row in rows.items() if row.answers_question] == ["JPO"]
     assert (styles(rows["EUIPO"]), "reach" in styles(rows["JPO"])) == (["reach", "wait", "on"], reaches)

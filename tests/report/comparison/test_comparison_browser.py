@@ -101,7 +101,7 @@ def test_the_reader_sorts_a_long_table_by_a_figure_and_back(browser, files):
 def test_without_scripts_cells_stand_in_the_order_of_the_file(browser, files):
     with Reading(browser, files["en"], java_script_enabled=False) as reading:
         cells = reading.page.locator("#cells tbody th").all_text_contents()
-        assert cells == ["qqraft · near baseline", "qqraft · far", "qqpbft · near baseline", "qqpbft · far"]
+        assert cells == ["qqraft · near baseline", "qqraft · far baseline", "qqpbft · near", "qqpbft · far"]
         assert reading.page.locator("button:visible").count() == 0
 
 
