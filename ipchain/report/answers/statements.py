@@ -190,7 +190,7 @@ class _Restater:
         return statement
 
     def _restate_wrapper(self, clause: Sentence) -> Sentence:
-        if clause.key == "as-regional-right":
+        if clause.key in {"as-regional-right", "at-what"}:  # these name the place themselves
             self._arguments["where"] = ""
         if clause.key == "at-offices" and self._arguments["where"]:
             # The answer for one office says nothing of the law at the other offices of a division.

@@ -4,6 +4,7 @@ from fractions import Fraction
 
 import pytest
 
+import ipchain
 from ipchain.foundation.names import DAY, HOUR, MINUTE, SECOND
 from ipchain.report.answers.compose import build_answer, build_draft
 from ipchain.report.answers.replies import reply_to
@@ -25,6 +26,26 @@ from tests.support.wording.sentences import pattern, wording
 @pytest.fixture(scope="module")
 def assigned():
     return run_steps(FILING, EXTENSION, {"jump": "1 year"}, ASSIGNMENT)
+
+
+@pytest.mark.slow
+def test_the_status_in_one_state_is_not_said_of_all_epc_states():
+    story = """\
+ipchain: 1
+title: A European patent
+offices: [EP, DE, FR]
+parties: [Ann]
+steps:
+  - {at: 2027-01-05, register: {right: pump, kind: patent, at_office: EP, owner: Ann}}
+  - {at: 2030-01-09, grant: {right: pump, at_office: EP}}
+  - {at: 2030-02-01, extend: {right: pump, at_office: EP, to: [DE, FR]}}
+  - {at: 2032-02-02, surrender: {right: pump, at_office: FR}}
+"""
+    answer = str(ipchain.run(ipchain.load_text(story + "ask: {status: {right: pump, at_office: EP}}")).answer)
+    (france,) = (clause for clause in answer.split("; ") if "France" in clause)
+
+    assert "2 February 2032" in france
+    assert "EPC" not in france
 
 
 def test_an_owner_is_named_with_the_country_whose_law_differs(assigned):
