@@ -10,6 +10,7 @@ time limit or decider would only have decided whether the request was admitted.
 from collections.abc import Iterator
 from datetime import date
 
+from ipchain.foundation.names import OfficeId
 from ipchain.rights.legal_effects.dealing_law import MissingFacts
 from ipchain.rights.legal_effects.legal_effect import INTERNATIONAL_BUREAU
 from ipchain.rights.maintenance.duties import DutySchedule, find_next_instalment
@@ -55,7 +56,9 @@ def _find_missing_for_upkeep(right: Right, profile: LegalProfile, on: date) -> M
         return ()
 
     if part.is_live:
-        return tuple(dict.fromkeys((part.office, path) for path in _list_missing_for_duties(right, part, profile, on)))
+        for_duties = ((part.office, path) for path in _list_missing_for_duties(right, part, profile, on))
+        # After the surrender of some classes, it is not known for which of them the part is in force.
+        return tuple(dict.fromkeys((*for_duties, *_find_missing_for_surrender(right, part.office))))
 
     if part.has_lapsed:  # it may have lapsed earlier, for arrears that were paid late
         notes = (note for note in right.items.missing_facts if note.office == part.office)
@@ -93,7 +96,12 @@ def _find_missing_for_end(right: Right, part: RegisterPart, on: date) -> Missing
 
     if ended_part.is_revoked or right.find_ending(ended_part).cause not in (clauses.SURRENDER, clauses.ENDED_BY_ENTRY):
         return ()
-    notes = (note for note in right.items.missing_facts if note.office == ended_part.office)
+    return _find_missing_for_surrender(right, ended_part.office)
+
+
+def _find_missing_for_surrender(right: Right, office: OfficeId) -> MissingFacts:
+    """Find the missing rules on consent that might have barred a surrender at this office."""
+    notes = (note for note in right.items.missing_facts if note.office == office)
     return tuple(dict.fromkeys((note.office, note.path) for note in notes if ".consent.surrender." in note.path))
 
 

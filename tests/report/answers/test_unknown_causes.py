@@ -2,6 +2,7 @@
 
 import pytest
 
+import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.report.answers.compose import build_answer
 from ipchain.report.answers.replies import reply_to
@@ -95,3 +96,26 @@ steps:
 
     assert reply.value[office]["is"] == "not-yet"
     assert "later step" in " ".join(ground.localize().en for ground in reply.grounds)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("consent", "is_known"), [("", False), (", consent: [Bob]", True)])
+def test_a_partial_surrender_that_may_need_a_consent_leaves_status_and_royalty_unknown(consent, is_known):
+    story = f"""\
+ipchain: 1
+title: A licensed class is surrendered
+offices: [GB, EM, JP]
+parties: [Ann, Bob]
+steps:
+  - {{at: 2027-01-05, register: {{right: nova, kind: trade-mark, at_office: GB, owner: Ann, nice_classes: [9, 25]}}}}
+  - at: 2028-01-05
+    license: {{right: nova, at_office: GB, from: Ann, to: Bob, territory: [GB], part_of: [25],
+              royalty: {{amount: 1000 EUR, every: 1 year}}}}
+  - {{at: 2030-06-05, surrender: {{right: nova, at_office: GB, part_of: [25]{consent}}}}}
+  - {{at: 2033-06-05, query: {{right: nova, at_office: GB}}}}
+"""
+    result = ipchain.run(ipchain.load_text(story))
+    ((_, amount, _),) = result.ask("owed", "Bob").value["owes"]
+
+    assert (amount is not None) == is_known
+    assert result.ask("status", "nova").value["GB"]["is"] == ("yes" if is_known else "unknown")
