@@ -5,6 +5,7 @@ show the same digits.
 """
 
 import re
+from collections.abc import Sequence
 from fractions import Fraction
 from typing import Final, Literal
 
@@ -30,10 +31,20 @@ class Amount(Struct, frozen=True):
 
     value: Fraction
     unit: Unit
+    extra_decimals: int = 0
 
     def in_language(self, language: Language) -> str:
         """Format the value with its unit in this language."""
-        return translate_units(format_metric_value(self.value, self.unit), language)
+        return translate_units(format_metric_value(self.value, self.unit, self.extra_decimals), language)
+
+
+def count_extra_decimals(value: Fraction, bounds: Sequence[Fraction], unit: Unit) -> int:
+    """Count the decimals to add, so that the value does not look like a bound that it differs from."""
+    other_bounds = [bound for bound in bounds if bound != value]
+    count = 0
+    while format_metric_value(value, unit, count) in {format_metric_value(b, unit, count) for b in other_bounds}:
+        count += 1
+    return count
 
 
 def translate_units(notation: str, language: Language) -> str:
@@ -85,8 +96,11 @@ def _format_days(days: int) -> str:
     return "1 day" if days == 1 else f"{days:,} days"
 
 
-def _format_measured_time(value: Fraction) -> str:
+def _format_measured_time(value: Fraction, extra_decimals: int) -> str:
     """Format a time with enough digits to compare it with a limit: `1.2 s`, `2.5 h`, `30 days 1.2 s`."""
+    if extra_decimals:
+        unit_us, symbol = (SECOND, "s") if value < HOUR else (HOUR, "h")
+        return f"{format_truncated_number(value / unit_us, 3 + extra_decimals)} {symbol}"
     if value < HOUR:
         return format_readable_time(int(value))
     if value < DAY:
@@ -96,10 +110,9 @@ def _format_measured_time(value: Fraction) -> str:
     return f"{whole_days} {format_readable_time(remainder_us)}" if remainder_us >= MILLISECOND else whole_days
 
 
-def format_as_percentage(value: Fraction) -> str:
-    """Format a share as a percentage, rounded down to two decimals, so that it never seems to reach a limit."""
-    hundredths = value.numerator * 10_000 // value.denominator
-    return f"{_format_decimal(hundredths, 100)} %"
+def format_as_percentage(value: Fraction, decimals: int = 2) -> str:
+    """Format a share as a percentage, rounded down, so that it never seems to reach a limit."""
+    return f"{format_truncated_number(value * 100, decimals)} %"
 
 
 def format_rounded_percentage(value: Fraction) -> str:
@@ -119,24 +132,25 @@ def format_whole_percentage(share: float) -> str:
     return f"{per_cent} %"
 
 
-def format_metric_value(value: Fraction, unit: Unit) -> str:
-    """Format a value in the unit of its metric, truncated to three decimals."""
+def format_metric_value(value: Fraction, unit: Unit, extra_decimals: int = 0) -> str:
+    """Format a value in the unit of its metric, truncated to three decimals (a share: two) and the extra ones."""
+    decimals = 3 + extra_decimals
     match unit:
         case "time":
-            return _format_measured_time(value)
+            return _format_measured_time(value, extra_decimals)
         case "share":
-            return format_as_percentage(value)
+            return format_as_percentage(value, 2 + extra_decimals)
         case "per second":
-            return f"{format_truncated_number(value)} / s"
+            return f"{format_truncated_number(value, decimals)} / s"
         case "bytes":
             unit_bytes, symbol = next((size for size in LARGE_SIZES if value >= size[0]), (1, "B"))
-            return f"{format_truncated_number(value / unit_bytes)} {symbol}"
+            return f"{format_truncated_number(value / unit_bytes, decimals)} {symbol}"
         case "entries":
-            return f"{format_truncated_number(value)} {'entry' if value == 1 else 'entries'}"
+            return f"{format_truncated_number(value, decimals)} {'entry' if value == 1 else 'entries'}"
         case "days":
-            return f"{format_truncated_number(value)} {'day' if value == 1 else 'days'}"
+            return f"{format_truncated_number(value, decimals)} {'day' if value == 1 else 'days'}"
         case "count" | "kappa":
-            return format_truncated_number(value)
+            return format_truncated_number(value, decimals)
 
 
 def truncate_metric_value(value: Fraction, unit: Unit) -> Fraction:
@@ -153,11 +167,11 @@ def truncate_metric_value(value: Fraction, unit: Unit) -> Fraction:
     return value // step * step
 
 
-def format_truncated_number(value: Fraction) -> str:
-    """Format a number, truncated to three decimals: `12`, `3.125`."""
+def format_truncated_number(value: Fraction, decimals: int = 3) -> str:
+    """Format a number, truncated and without trailing zeros: `12`, `3.125`."""
     if value < 0:
-        return f"-{format_truncated_number(-value)}"
-    return _format_decimal(value.numerator * 1_000 // value.denominator, 1_000)
+        return f"-{format_truncated_number(-value, decimals)}"
+    return _format_decimal(value.numerator * 10**decimals // value.denominator, 10**decimals)
 
 
 def format_measured_rate(rate: float) -> str:
