@@ -108,8 +108,11 @@ function ProblemText({ story, problem: { message, suggestion, path } }: { story:
   const key = path.findLast((segment) => typeof segment === "string");
   const verb = String(path[2]);
   if (key && get(story.data, path) === "") return <b>{say("empty-slot", { what: keyLabel(key, verb) })}</b>;
-  const format = (text: Localized) =>
-    replaceIdsByNames(story, localise(text)).replace(/^./, (letter) => letter.toUpperCase());
+  const format = (localized: Localized) => {
+    const text = replaceIdsByNames(story, localise(localized));
+    const beginsWithFileName = [...story.files.keys()].some((name) => text.startsWith(name));
+    return beginsWithFileName ? text : text.replace(/^./, (letter) => letter.toUpperCase());
+  };
   return (
     <span lang={langOf(message)}>
       <b>{format(message)}</b> {format(suggestion)}

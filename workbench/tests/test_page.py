@@ -376,6 +376,7 @@ def test_a_register_in_a_code_page_is_read_once_the_user_picks_the_right_name(pa
     page.locator("[type=file]").first.set_input_files(tmp_path / "own.csv")
     user.press("EUIPO")
     assert "(gb18030)" in user.see(".problem")
+    assert "own.csv is not Unicode text" in user.read(".problem")
     user.press("Pawełek (windows-1250)")
 
     assert "1 of 1" in user.see(".setting .outcome")

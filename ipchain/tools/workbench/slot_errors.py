@@ -19,6 +19,7 @@ from ipchain.sentences.translation import translate_message
 
 _MAX_SUGGESTIONS: Final = 3
 _SENTENCE_ENDS: Final = ".?\N{IDEOGRAPHIC FULL STOP}\N{FULLWIDTH QUESTION MARK}"
+_FILE_NAME: Final = re.compile(r"\S+\.[A-Za-z]")
 _QUOTED_KEY: Final = re.compile(r"'([a-z_]+)(?:'|: )")
 _ENCODING_CHOICE: Final = re.compile(r"^'encoding: ([\w-]+)' gives '(.*)'", re.MULTILINE)
 _REFERS_TO_YAML: Final = re.compile(
@@ -131,5 +132,6 @@ def _join_as_sentences(language: Language, *clauses: str) -> str:
     sentences = []
     for clause in filter(None, clauses):
         ending = "" if clause[-1] in _SENTENCE_ENDS else full_stop
-        sentences.append(clause[0].upper() + clause[1:] + ending)
+        first_letter = clause[0] if _FILE_NAME.match(clause) else clause[0].upper()
+        sentences.append(first_letter + clause[1:] + ending)
     return get_template(language, "language", "space").join(sentences)
