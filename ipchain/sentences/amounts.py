@@ -39,10 +39,12 @@ class Amount(Struct, frozen=True):
 
 
 def count_extra_decimals(value: Fraction, bounds: Sequence[Fraction], unit: Unit) -> int:
-    """Count the decimals to add, so that the value does not look like a bound that it differs from."""
-    other_bounds = [bound for bound in bounds if bound != value]
+    """Count the decimals to add, so that the value looks like a bound if it is equal to it, and only then."""
+    has_finite_decimals = (value * 10**6).denominator == 1
+    if value in bounds:
+        return 3 if has_finite_decimals and truncate_metric_value(value, unit) != value else 0
     count = 0
-    while format_metric_value(value, unit, count) in {format_metric_value(b, unit, count) for b in other_bounds}:
+    while format_metric_value(value, unit, count) in {format_metric_value(bound, unit, count) for bound in bounds}:
         count += 1
     return count
 
