@@ -320,7 +320,9 @@ def _is_earlier_file(new_file: ConsortiumFile, path: Path) -> bool:
     if any(new_file.members.get(office) != old_file.members[office] for office in old_file.newcomers):
         return False
     if not new_file.changes:
-        return old_file.network == new_file.network and not old_file.changes
+        # Two networks may share a name, as a rehearsal and the real one do, but no key.
+        has_common_keys = not old_file.members.items().isdisjoint(new_file.members.items())
+        return old_file.network == new_file.network and has_common_keys and not old_file.changes
     if 0 < len(old_file.renewal_starts) <= len(new_file.renewal_starts):
         old_file, _ = split_last_renewal(old_file)
     return old_file.members.items() <= new_file.members.items() and new_file.has_changes(old_file.changes)
