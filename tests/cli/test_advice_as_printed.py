@@ -80,8 +80,8 @@ def test_advice_on_the_broker_and_its_certificates(operator, monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(certificates, "CERTIFICATE_LIFETIME", timedelta(days=1))
         up, _ = (operator.follows(one, "network up", SCENARIO=SCENARIO) for one in missing)
-    operator.follows(operator.follows(up, "network status"), "network renew")
-    assert "warning" not in operator.follows(up, "network status")
+    operator.follows(operator.follows(up, "network status", code=1), "network renew")  # no office runs yet
+    assert "warning" not in operator.follows(up, "network status", code=1)
 
     certificates.CertificateAuthority(operator.cwd / FOLDER / "authority").revoke(
         "EM"

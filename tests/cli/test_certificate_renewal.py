@@ -52,7 +52,7 @@ def connect(folder, credentials=EM, host="127.0.0.1", office="EM"):
 
 @pytest.mark.parametrize(("days", "warns"), [(61, False), (60, True)])
 def test_the_warning_begins_sixty_days_ahead(network, days, warns):
-    up(network, CERTIFICATE_LIFETIME=timedelta(days=days))
+    up(network, "--offices", CERTIFICATE_LIFETIME=timedelta(days=days))
     status = network("status", "--quiet")
 
     assert (status.code, "ipchain network renew" in status.out) == (0, warns)
@@ -90,10 +90,9 @@ def test_expired_certificates_are_named_and_can_still_be_renewed(network, tmp_pa
     up(network, "--program", program, **{ending: timedelta(minutes=-1)})
     with pytest.raises(BrokerUnreachable, match=r"certificates expired on .* 'ipchain network renew --folder"):
         connect(tmp_path)
-    assert network("status").code == 1
+    assert "expired" in json.loads(network("status", "--json").out)["brokers"][0]["reason"]
 
-    assert network("renew").code == 0
-    connect(tmp_path)
+    assert network("renew").code == network("up", "--offices").code == 0
     assert network("status").code == 0
 
 

@@ -62,19 +62,19 @@ def test_a_network_comes_up_is_well_and_goes_down(cwd, broker):
     assert f"small is up: {broker}" in up.out
     started = broker_of(cwd)
 
+    again = ipchain("network", "up", "--offices", cwd=cwd)
+    assert again.code == 0, again
+    assert broker_of(cwd) == started, "what runs is left alone"
+
     well = ipchain("network", "status", cwd=cwd)
     assert well.code == 0, well
     assert f"process {started.pid}" in well.out
 
     assert ipchain("network", "status", "-q", cwd=cwd).all == ""
 
-    again = ipchain("network", "up", cwd=cwd)
-    assert again.code == 0, again
-    assert broker_of(cwd) == started, "what runs is left alone"
-
     down = ipchain("network", "down", cwd=cwd)
     assert down.code == 0, down
-    assert "ended: broker" in down.out
+    assert "ended: AU, EM, RU, broker" in down.out
     assert not process.is_running(started)
     assert "--folder" in down.out
     after = ipchain("network", "status", cwd=cwd)
@@ -115,7 +115,7 @@ def test_a_broker_that_died_is_seen_and_started_again(cwd):
     assert told["processes"]["broker"]["lives"] is False
     assert told["brokers"][0]["round_us"] is None
 
-    assert ipchain("network", "up", cwd=cwd).code == 0
+    assert ipchain("network", "up", "--offices", cwd=cwd).code == 0
     assert ipchain("network", "status", cwd=cwd).code == 0
 
 

@@ -70,10 +70,23 @@ def test_status_follows_an_office_that_was_started_by_hand(tmp_path, monkeypatch
             office.terminate()
             assert office.wait() == 0
             stopped = ipchain("network", "status", cwd=tmp_path)
-            assert (stopped.code, "has stopped" in stopped.out) == (1, True), stopped
+            assert (stopped.code, "is not running" in stopped.out) == (1, True), stopped
         finally:
             office.kill()
             ipchain("network", "down", cwd=tmp_path)
+
+
+@pytest.mark.slow
+def test_a_network_is_not_healthy_while_no_office_reports(tmp_path):
+    """A restarted broker has no report either, so offices on other computers may have run and stopped."""
+    write(tmp_path, small=HEALTHY)
+    assert ipchain("network", "up", "small.ipchain.yaml", cwd=tmp_path).code == 0
+    try:
+        status = ipchain("network", "status", "--json", cwd=tmp_path)
+    finally:
+        ipchain("network", "down", cwd=tmp_path)
+
+    assert (status.code, sorted(json.loads(status.out)["problems"])) == (1, ["AU", "EM", "RU"]), status
 
 
 @pytest.mark.sampled(6)

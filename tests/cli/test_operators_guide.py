@@ -112,7 +112,7 @@ def test_the_guide_leads_to_a_connected_office_and_through_renewal_and_restore(t
         broker, log = start([mosquitto, *words], "/")
         wait_for(" running", broker, log)
         said = ipchain(*here(status), cwd=tmp_path)
-        assert said.code == 0, said
+        assert (said.code, ": answers" in said.out, said.out.count("does not report")) == (1, True, len(OFFICES)), said
 
         # The first start.
         home = tmp_path / "EM"

@@ -431,7 +431,7 @@ def _describe_silent_office(folder: Path, office: OfficeId) -> str:
         return "has no access to the broker: its certificate is revoked"
     if is_present(locate_office_data(folder, office)):
         return "does not answer: it is starting, or it hangs"
-    return "does not report: it has stopped, or cannot reach the broker"
+    return "does not report: it is not running, or cannot reach the broker"
 
 
 def _find_certificate_warnings(folder: Path, state: NetworkState, statuses: Statuses) -> Iterator[str]:

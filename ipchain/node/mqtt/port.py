@@ -364,7 +364,7 @@ class MqttPort:
                 if expiry is not None and expiry.is_near and now - warned_at > CERTIFICATE_WARNING_EVERY_S:
                     warned_at = now
                     self._owner.note("certificate-expires", why=f"the TLS certificate {expiry}; {RENEWAL_ADVICE}")
-                # Retained, so that an office that has stopped can be told from one that never ran.
+                # Retained: during a rolling upgrade, `network status` of 0.8.0 overlooks any other office.
                 await client.publish(
                     format_status_topic(self._network, self._me), self._encode_status(), retain=True, timeout=inf
                 )
