@@ -49,11 +49,6 @@ def count_extra_decimals(value: Fraction, bounds: Sequence[Fraction], unit: Unit
     return count
 
 
-def build_bound_amount(bound: Fraction, unit: Unit) -> Amount:
-    """Build the amount that shows a bound with all its decimals."""
-    return Amount(bound, unit, count_extra_decimals(bound, [bound], unit))
-
-
 def translate_units(notation: str, language: Language) -> str:
     """Replace the units in `2 min 30 s`, `75 %` or `3 / s` by those of the language's section `units`."""
     units = load_section(language, "units")

@@ -15,9 +15,8 @@ from ipchain.analysis.metrics.metric import Sample
 from ipchain.report.check_values import find_slow_requests
 from ipchain.report.data.localized import localize_sentence
 from ipchain.scenario.completing.change_names import name_fault
-from ipchain.scenario.completing.requirements import describe_limited_metric
+from ipchain.scenario.completing.requirements import describe_limited_metric, format_bound
 from ipchain.scenario.sections.expectations import Expectation, Limit
-from ipchain.sentences.amounts import build_bound_amount
 from ipchain.sentences.clauses import as_sentence
 from ipchain.sentences.localized import LocalizedText
 from ipchain.sentences.sentence import Count, Section, Sentence
@@ -70,7 +69,7 @@ def _describe_slow_requests(run: RunFacts, limit: Limit) -> Sentence | None:
     if not slow_samples or limit.high is None:
         return None
 
-    clause = say("slow", count=Count(len(slow_samples)), total=Count(total), bound=build_bound_amount(limit.high, "time"))
+    clause = say("slow", count=Count(len(slow_samples)), total=Count(total), bound=format_bound(limit.high, "time"))
     counts = _count_by_fault(run, slow_samples).most_common(_MAX_NAMED_FAULTS)
     if not counts:
         return clause
