@@ -15,7 +15,7 @@ from typing import NamedTuple
 from tests.support.paths import ROOT
 
 FIRST_RELEASE = "e59e4f6"
-LAST_RELEASE = "733657130"
+LAST_RELEASE = "b37da4834"
 
 PHASES_FILE = "phases.json"
 """A command may leave the processor time of its phases in this file."""

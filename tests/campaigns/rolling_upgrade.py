@@ -40,7 +40,7 @@ from tests.support.node.gateway_harness import BEARER, TOKEN, Endpoint, mark_nam
 from tests.support.node.node_network import PATIENCE_S
 from tests.support.paths import ROOT
 
-LAST_RELEASE = "733657130"
+LAST_RELEASE = "b37da4834"
 
 
 class Outcome(NamedTuple):

@@ -25,12 +25,12 @@ def status(office, height=7, leader="AU", **other):
         (status("RU", height=0), "height 7"),
         (status("RU", leader=None), "no leader"),
         (status("RU", hears=False), "not connected"),
-        (status("RU", version="0.7.0"), "first upgrade every office to 0.8.0"),
-        (status("RU", version=None), "first upgrade every office to 0.8.0"),
+        (status("RU", version="0.8.0"), "first upgrade every office to 0.9.0"),
+        (status("RU", version=None), "first upgrade every office to 0.9.0"),
     ],
 )
 def test_an_office_that_stays_ill_is_not_called_well(ill, problem):
-    _, problems = check_health(lambda: {"AU": status("AU", version="0.8.0"), "EM": None, "RU": ill}, timeout_s=0)
+    _, problems = check_health(lambda: {"AU": status("AU", version="0.9.0"), "EM": None, "RU": ill}, timeout_s=0)
 
     assert problem in problems.pop("RU")
     assert problems == {"AU": ""}

@@ -37,7 +37,7 @@ from tests.support.requirements import default_environment, require
 pytestmark = pytest.mark.slow
 
 GUIDE = (ROOT / "docs" / "operate" / "upgrade.md").read_text(encoding="utf-8")
-RELEASE_0_7_0 = "3f454b2e"
+RELEASE_0_8_0 = "733657130"
 OFFICES = ("AU", "EM", "RU")
 OFFLINE_PIP = {"PIP_NO_INDEX": "1", "PIP_NO_DEPS": "1", "PIP_NO_BUILD_ISOLATION": "0", "PIP_NO_COMPILE": "0"}
 """pip reads 0 as "switch it off" for the last two."""
@@ -232,7 +232,7 @@ def test_old_and_new_offices_catch_up_several_pages_from_each_other(tmp_path, ol
 
 @pytest.mark.broad
 def test_an_office_refuses_to_join_a_release_before_the_previous_one_and_can_go_back(tmp_path):
-    too_old = extract_release(RELEASE_0_7_0, tmp_path / "old")
+    too_old = extract_release(RELEASE_0_8_0, tmp_path / "old")
     advice = f"first upgrade every office to {OLDEST_PEER_VERSION}"
 
     def file(office, key):

@@ -364,10 +364,7 @@ class MqttPort:
                 if expiry is not None and expiry.is_near and now - warned_at > CERTIFICATE_WARNING_EVERY_S:
                     warned_at = now
                     self._owner.note("certificate-expires", why=f"the TLS certificate {expiry}; {RENEWAL_ADVICE}")
-                # Retained: during a rolling upgrade, `network status` of 0.8.0 overlooks any other office.
-                await client.publish(
-                    format_status_topic(self._network, self._me), self._encode_status(), retain=True, timeout=inf
-                )
+                await client.publish(format_status_topic(self._network, self._me), self._encode_status(), timeout=inf)
             await asyncio.sleep(REPORT_EVERY_S)
 
     async def _wait_for_failure(self) -> None:
