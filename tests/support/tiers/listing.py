@@ -1,17 +1,11 @@
-"""A pytest plugin that prints, as JSON, what the broad tier and each turn select from one collection."""
+"""A pytest plugin that prints, as JSON, the test functions of which CI runs no case, and how many it runs."""
 
 import json
 
-from tests.support.tiers.assignment import TURN_COUNT
+from tests.support.tiers.assignment import strip_parameters
 
 
 def pytest_collection_finish(session):
-    def select(markers, turn=None):
-        session.config.option.markexpr = markers
-        session.config.option.turn = turn
-        items = list(session.items)
-        session.config.hook.pytest_collection_modifyitems(session=session, config=session.config, items=items)
-        return [item.nodeid for item in items]
-
-    turns = [select("slow", turn) for turn in range(TURN_COUNT)]
-    print(json.dumps({"slow": select("slow and not broad"), "broad": select("broad"), "turns": turns}))
+    functions = {strip_parameters(item.nodeid) for item in session.items}
+    in_ci = {strip_parameters(item.nodeid) for item in session.items if not item.get_closest_marker("broad")}
+    print(json.dumps({"left_out": sorted(functions - in_ci), "count_in_ci": len(in_ci)}))
