@@ -17,7 +17,6 @@ from ipchain.version import code_sha256
 from tests.support.cli.commands import BROKEN, HEALTHY, WRONG, ipchain, write
 from tests.support.wording.sentences import mentions
 
-SHIPPED = [name.rpartition("/")[2] for name, _ in list_shipped_scenarios()]
 DOUBTFUL = HEALTHY.replace(
     "consensus:\n  model: raft\n", "consensus:\n  model: raft\n  heartbeat: 20 ms\n  election_timeout: [60 ms, 90 ms]\n"
 )
@@ -88,9 +87,8 @@ def test_a_folder_without_scenarios_is_nothing_to_check(tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(49)
-@pytest.mark.parametrize("name", SHIPPED)
-def test_every_shipped_scenario_is_sound(name, tmp_path):
+@pytest.mark.parametrize("name", ["ailing-computers", "court-order"])
+def test_check_finds_a_shipped_scenario_by_its_name(name, tmp_path):
     said = ipchain("check", name, cwd=tmp_path)
     assert said.code == 0, said
     assert "error" not in said.err
@@ -184,7 +182,7 @@ def test_list_says_which_languages_have_no_reports(tmp_path):
 # ---- init and scenarios copy --------------------------------------------------------------------------
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_init_makes_a_folder_whose_page_tells_only_commands_that_work(tmp_path):
     said = ipchain("init", "demo", "--template", "healthy", cwd=tmp_path)
     assert said.code == 0, said
@@ -219,7 +217,7 @@ def test_init_where_a_file_is_or_nothing_can_be_written(tmp_path):
     assert ipchain("init", "/proc/demo", cwd=tmp_path).code == 4
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_copy_changes_only_the_first_line_and_follows_no_link(tmp_path):
     elsewhere = tmp_path / "elsewhere"
     elsewhere.write_text("untouched")

@@ -50,6 +50,8 @@ def list_warnings(offices, *steps, more=""):
 # ---- facts --------------------------------------------------------------------------------------------
 
 
+@pytest.mark.sampled(11)
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("kind", FEE_KINDS)
 @pytest.mark.parametrize("office", ["CN", "JP", "KR"])
 def test_a_right_whose_fees_are_paid_in_time_is_in_force(office, kind):
@@ -62,6 +64,8 @@ def test_a_right_whose_fees_are_paid_in_time_is_in_force(office, kind):
     assert result.answer.questions[0].missing_facts == ()
 
 
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("kind", FEE_KINDS)
 @pytest.mark.parametrize("office", ["CN", "JP", "KR"])
 def test_a_right_whose_fees_are_not_paid_ends(office, kind):
@@ -70,6 +74,8 @@ def test_a_right_whose_fees_are_not_paid_ends(office, kind):
     run(office, *granted(office, kind, "fees: played"), step("2033-12-01", "query", office), more=check).assert_holds()
 
 
+@pytest.mark.sampled(7)
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("office", "kind", "source"),
     [
@@ -88,6 +94,8 @@ def test_a_second_pledge_is_effective_without_consent(office, kind, source):
     assert source in read_grounds(result)
 
 
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("kind", "terms", "source"),
     [("patent", "", "Cybernetic"), ("design", "", "Cybernetic"), ("trade-mark", "nice_classes: [9]", "Trimarchi")],
@@ -147,6 +155,8 @@ def test_other_renewals_and_payments_get_no_such_warning(offices, steps):
     assert "W677" not in {warning.code for warning in list_warnings(offices, *steps)}
 
 
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("office", "kind", "last_day", "day_after"),
     [
@@ -160,6 +170,7 @@ def test_a_played_fee_can_be_paid_until_its_last_day(office, kind, last_day, day
         run(office, *granted(office, kind, "fees: played"), pay(day, office, f"expect: {outcome}, ")).assert_holds()
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("terms", ["new_address: 4 Mill Lane", "representative: Birch"])
 def test_an_address_or_representative_leads_to_a_remark(terms):
     _, (error,) = parse(write("GB", *granted("GB"), step("2030-01-15", "record", "GB", terms)), "fees")
@@ -169,6 +180,8 @@ def test_an_address_or_representative_leads_to_a_remark(terms):
     run("GB", *granted("GB"), remark).assert_holds()
 
 
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("office", ["CN", "JP", "KR"])
 def test_a_hague_designation_owes_no_annual_fee(office):
     steps = (

@@ -68,6 +68,7 @@ def test_an_assumed_list_of_non_members_overrides_an_offices_own_file():
     assert scenario.offices[0].legal.fact("madrid.member") is None
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("office", "general", "special"),
     [
@@ -141,6 +142,7 @@ def test_a_stored_ledger_keeps_the_special_facts_of_its_edition():
     )
 
 
+@pytest.mark.sampled(13)
 @pytest.mark.parametrize(
     ("office", "fact", "remedy"),
     [
@@ -182,6 +184,7 @@ def test_a_fact_for_all_offices_loads_if_one_of_them_uses_it():
     assert scenario is not None, problems
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("offices", "assume", "more"),
     [

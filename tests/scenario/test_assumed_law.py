@@ -241,7 +241,7 @@ def test_a_shared_entry_does_no_more_than_an_own_recordal(tmp_path):
     assert asked.but_for[0].value == {"CN": "unknown"}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_entry_on_a_linked_ledger_does_not_count():
     scenario = ipchain.load("two-registers").set("assume.all.ledger.counts_as_recordal", "yes")
 
@@ -252,7 +252,7 @@ def test_an_entry_on_a_linked_ledger_does_not_count():
     assert (asked.but_for[0].change, asked.but_for[0].value) == ("licence-in-russia", {"RU": "no-effect"})
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_every_output_is_marked_and_the_office_file_travels(tmp_path, monkeypatch, capsys):
     def command(*words):
         assert main(list(words)) in {0, 1}, capsys.readouterr()
@@ -290,7 +290,7 @@ def test_every_output_is_marked_and_the_office_file_travels(tmp_path, monkeypatc
     assert "<b>Cap. 506" not in page
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_archive_repeats_with_an_office_file_that_only_but_for_names(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "KE.yaml").write_text(KENYA)

@@ -14,6 +14,7 @@ from ipchain.rights.office_law.reasons import REASONS
 from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.files import find_scenario, list_shipped_cases, list_shipped_scenarios
 from ipchain.sentences.catalogue import load_section
+from tests.support.answers.output_readings import Readings
 
 CASES = {name.rpartition("/")[2]: file.read_text(encoding="utf-8") for name, file in list_shipped_cases()}
 DAY = re.compile(r"(?:calendar: (\S+)|jump: (\d+) days?\}?) +# (\w+day)(?: (\S+))?$", re.MULTILINE)
@@ -66,16 +67,39 @@ def played(text, folder):
     return ipchain.run(file, strict=True, keep_messages=False)
 
 
+@pytest.fixture(scope="module", params=CASES)
+def result(request):
+    """One run of each case, for all tests of it."""
+    return ipchain.run(request.param, strict=True, keep_messages=False)
+
+
+def check_note_on_what_is_not_modelled(result, topic, capsys):
+    note = load_section("en", "left-out")[topic]
+    assert any(note in text.en for text in result.answer.left_out)
+    assert main(["explain", find_scenario(result.scenario.name).path]) == 0
+    assert note in capsys.readouterr().out
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("name", CASES)
-def test_a_case_is_complete_and_gets_its_answer(name):
-    assert lacks(CASES[name]) == []
-    assert wrong_days(CASES[name]) == []
-    result = ipchain.run(name, strict=True, keep_messages=False)
+def test_a_case_is_complete_and_gets_its_answer(result, capsys):
+    text = CASES[result.scenario.name]
+    assert lacks(text) == []
+    assert wrong_days(text) == []
     assert result.verdict == "holds", result
     assert without_grounds(refusals(result)) == []
     assert result.answer.questions
     assert all(one.question.en.endswith("?") and one.answer.zh.endswith("。") for one in result.answer.questions)
+    if match := re.search(r"Not modelled: (\S+)", text):
+        check_note_on_what_is_not_modelled(result, match[1], capsys)
+
+
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(29)
+def test_no_output_of_a_case_contradicts_the_answer(result):
+    if not any(step.right for step in result.scenario.value.whole.steps):
+        pytest.skip("it names no right")
+
+    assert Readings(result).list_contradictions() == []
 
 
 @pytest.mark.slow
@@ -94,15 +118,6 @@ def test_a_refusal_without_its_rule_or_its_day_is_found():
     (line,) = refusals(ipchain.run("oppose-late", keep_messages=False))
     for damaged in (line.partition("; rule")[0], line.partition("; deadline")[0]):
         assert without_grounds([damaged]) == [damaged]
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("name", [name for name, text in CASES.items() if "Not modelled: " in text])
-def test_a_case_outside_the_model_gets_its_note_in_the_run_and_in_explain(name, capsys):
-    said = load_section("en", "left-out")[re.search(r"Not modelled: (\S+)", CASES[name])[1]]
-    assert any(said in one.en for one in ipchain.run(name).answer.left_out)
-    assert main(["explain", find_scenario(name).path]) == 0
-    assert said in capsys.readouterr().out
 
 
 def test_a_case_without_a_source_or_with_a_wrong_day_is_found():
@@ -134,7 +149,7 @@ def test_no_name_stands_twice_among_cases_and_scenarios():
     assert len(names) == len(set(names))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_list_gives_question_office_and_source(capsys):
     assert main(["list", "cases", "--json"]) == 0
     rows = {row["name"]: row for row in json.loads(capsys.readouterr().out)}

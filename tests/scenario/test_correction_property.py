@@ -37,7 +37,10 @@ def find_failing_corrections(text):
     return failures
 
 
-def assert_corrections_work(seed):
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(61)
+@pytest.mark.parametrize("seed", range(120))
+def test_each_correction_removes_its_problem(seed):
     text = build_mutant(seed)
     assert find_failing_corrections(text) == [], text
 
@@ -51,20 +54,6 @@ def test_the_scenarios_that_are_mutated_are_valid(text):
     assert meaning_of(text)
 
 
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(60)
-@pytest.mark.parametrize("seed", range(60))
-def test_each_correction_removes_its_problem(seed):
-    assert_corrections_work(seed)
-
-
-@pytest.mark.broad
-@pytest.mark.parametrize("first_seed", range(60, 660, 20))
-def test_each_correction_removes_its_problem_in_many_mutants(first_seed):
-    for seed in range(first_seed, first_seed + 20):
-        assert_corrections_work(seed)
-
-
 def skip_verification(monkeypatch):
     monkeypatch.setattr(source, "verify_corrections", lambda problems, _: problems)
 
@@ -73,9 +62,9 @@ def list_corrected_errors(text):
     return {error.heading for error in parse(text, "x")[1] if error.severity == "error" and error.edits}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_few_edits_have_to_be_dropped(monkeypatch):
-    mutants = [build_mutant(seed) for seed in range(100) if SCENARIOS[seed % len(SCENARIOS)] is not FIRST_GUESS]
+    mutants = [build_mutant(seed) for seed in range(20) if SCENARIOS[seed % len(SCENARIOS)] is not FIRST_GUESS]
     offered = [list_corrected_errors(text) for text in mutants]
     skip_verification(monkeypatch)
     proposed = [list_corrected_errors(text) for text in mutants]

@@ -219,7 +219,7 @@ def test_a_changed_rule_gives_later_motions_its_period():
     assert list_outcomes(text)["vote"] == "lapsed 2026-04-03"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize(("day", "outcome"), [("2026-03-02", "adopted"), ("2026-03-12", "no-vote")])
 def test_the_chair_rotates_in_the_days_between_dates(day, outcome):
     first = "at: 2026-03-01 10:00, register: {right: nova, kind: trade-mark, at_office: DE, owner: Ann}"

@@ -147,7 +147,7 @@ steps:
 """
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_value_for_one_kind_decides_for_that_kind_alone(tmp_path):
     file = tmp_path / "deals.ipchain.yaml"
     file.write_text(f"""{DEALS}law: '{law("US", licence__recordable_by_kind__patent="no")}'

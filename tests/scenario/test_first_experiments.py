@@ -219,7 +219,8 @@ def test_an_experiment_loads_after_one_round(name):
     assert scenario is not None, render(problems)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize(
     ("name", "verdict", "holding", "explanation"),
     [

@@ -26,7 +26,8 @@ def number_steps(text):
     return [(step.verb, numbers[step.id]) for step in scenario.steps]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("more", ["", AS_JUMPS, LINKED], ids=["days", "jumps", "ledgers"])
 def test_the_third_dated_step_is_step_3_in_every_output(tmp_path, more):
     write(tmp_path, it=HEAD + DATED + more)

@@ -46,7 +46,7 @@ def add_to_example(example, addition):
     return json.dumps(document)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_examples_of_the_guide_hold():
     first, *pieces = read_examples("guides/scenarios.md")
     assert len(parse(first, "example")[0].expect) == 2

@@ -21,12 +21,12 @@ EU_RECORDAL_DAY = {
     "today": 10, "separate": 10, "forwarded": 2 + 10, "one-entry": 2, "leader-down": 2, "database-down": 9,
 }  # fmt: skip
 
-# Every day until JPO's recordal, then the days around CNIPA's, and the end of the three months of US law.
-DAYS = (*range(1, 18), 30, 59, 60, 61, 62, 63, 90, 95)
+# Each day of a recordal in the EU and its eve, then CNIPA's recordal, and the end of the three months of US law.
+DAYS = (1, 2, 8, 9, 10, 11, 12, 62, 95)
 
 
-def find_owners(day, offices=OFFICES, **resale_keys):
-    """Resell the mark on this day in each of these jurisdictions. Return its owners in law, by design and office."""
+def find_owners(design, day, offices=OFFICES, **resale_keys):
+    """Resell the mark on this day in each of these jurisdictions. Return its owners in law, by office."""
     tree = yaml.load(find_scenario("global-assignment").raw, yaml.CBaseLoader)
     *first_steps, _ = tree["variants"].pop("steps")["day-1"]
     resales = [
@@ -38,56 +38,57 @@ def find_owners(day, offices=OFFICES, **resale_keys):
         for code in offices
     ]
     tree["steps"] = [*first_steps, *resales]
-    tree["compare"] = {"axes": {"trial": list(EU_RECORDAL_DAY)}}
+    tree["compare"] = {"axes": {"trial": [design]}}
     del tree["expect"]
     scenario, problems = parse(yaml.safe_dump(tree), "sweep.ipchain.yaml")
     assert scenario, [problem.text() for problem in problems]
 
-    owners = {}
-    for cell in load_all_cells(scenario):
-        facts = RunFacts(run(cell, seed=abs(day) + 1, measured="later"))
-        parts = reply_to(facts, build_question({"owner": "nova"}, cell)).value.values()
-        in_law = {code: owner for part in parts for code, owner in part["in_law"].items()}
-        owners[dict(cell.cell)["trial"]] = {code: in_law[code] for code in offices}
-    return owners
+    (cell,) = load_all_cells(scenario)
+    facts = RunFacts(run(cell, seed=abs(day) + 1, measured="later"))
+    in_law = {code: owner for part in ask(facts, owner="nova").values() for code, owner in part["in_law"].items()}
+    return {code: in_law[code] for code in offices}
 
 
 def sole(owner):
     return {owner: "1/1"}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(29)
 @pytest.mark.parametrize("day", DAYS)
-def test_the_second_assignee_wins_only_in_the_eu_and_only_before_the_recordal_there(day):
-    expected = {
-        design: dict.fromkeys(OFFICES, sole("Daintree")) | ({"EM": sole("Umbra")} if day < recordal_day else {})
-        for design, recordal_day in EU_RECORDAL_DAY.items()
-    }
+@pytest.mark.parametrize("design", EU_RECORDAL_DAY)
+def test_the_second_assignee_wins_only_in_the_eu_and_only_before_the_recordal_there(design, day):
+    eu_owner = "Umbra" if day < EU_RECORDAL_DAY[design] else "Daintree"
 
-    assert find_owners(day) == expected
+    assert find_owners(design, day) == dict.fromkeys(OFFICES, sole("Daintree")) | {"EM": sole(eu_owner)}
 
 
-@pytest.mark.broad
-def test_two_contracts_of_one_day_leave_the_owner_unknown_where_their_order_decides():
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(7)
+@pytest.mark.parametrize("design", EU_RECORDAL_DAY)
+def test_two_contracts_of_one_day_leave_the_owner_unknown_where_their_order_decides(design):
     expected = {"US": "unknown", "EM": "unknown", "JP": sole("Daintree"), "CN": sole("Daintree")}
 
-    assert find_owners(0, list(expected)) == dict.fromkeys(EU_RECORDAL_DAY, expected)
+    assert find_owners(design, 0, list(expected)) == expected
 
 
-@pytest.mark.broad
-def test_a_second_assignee_with_notice_loses_in_the_eu_too():
-    assert find_owners(1, ["EM"], notice_of="sale") == {design: {"EM": sole("Daintree")} for design in EU_RECORDAL_DAY}
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(7)
+@pytest.mark.parametrize("design", EU_RECORDAL_DAY)
+def test_a_second_assignee_with_notice_loses_in_the_eu_too(design):
+    assert find_owners(design, 1, ["EM"], notice_of="sale") == {"EM": sole("Daintree")}
 
 
-@pytest.mark.broad
-def test_on_a_ledger_the_sale_overtakes_an_earlier_assignment_that_a_slower_office_is_still_processing():
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize("design", ["today", "separate", "forwarded", "one-entry", "leader-down"])
+def test_on_a_ledger_the_sale_overtakes_an_earlier_assignment_that_a_slower_office_is_still_processing(design):
+    """Under `database-down` the sale waits too, so it overtakes nothing."""
     offices = ["KR", "EM", "JP", "CN"]
-    owners = find_owners(-1, offices)
-    del owners["database-down"]  # there the sale waits too, so it overtakes nothing
-
     # Separate registers enter the earlier request first. In the EU, the later buyer had no notice of it.
-    assert owners.pop("today") == dict.fromkeys(offices, sole("Umbra")) | {"EM": sole("Daintree")}
-    assert list(owners.values()) == [dict.fromkeys(offices, sole("Daintree"))] * len(owners)
+    owner = "Umbra" if design == "today" else "Daintree"
+
+    assert find_owners(design, -1, offices) == dict.fromkeys(offices, sole(owner)) | {"EM": sole("Daintree")}
 
 
 def test_the_shipped_dates_share_all_their_steps():

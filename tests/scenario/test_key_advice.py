@@ -100,7 +100,7 @@ def test_the_example_of_a_remedy_loads(scope, word, template):
     assert translate_message(KEY_REMEDIES[scope, word], "zh")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize("section", ["steps", "faults", "expect"])
 def test_the_example_of_every_type_key_has_the_right_form(section):
     group = TOP_LEVEL_KEYS.find_key(section).shape.item_shape

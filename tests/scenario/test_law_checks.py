@@ -108,6 +108,7 @@ def test_the_values_are_those_of_the_file():
     )
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("check", "code", "message"),
     [

@@ -7,10 +7,11 @@ from ipchain.scenario.data.law_editions import load_profiles_under
 from ipchain.scenario.data.offices import list_offices_with_file
 
 
-@pytest.mark.broad
-def test_the_newest_edition_gives_the_profiles_that_the_parser_gives():
-    offices = (*list_offices_with_file(), "QM")
-    assert load_profiles_under(EDITIONS[-1], offices) == load_profiles_under(f"{EDITIONS[-1]} {{}}", offices)
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(13)
+@pytest.mark.parametrize("office", [*list_offices_with_file(), "QM"])
+def test_the_newest_edition_gives_the_profile_that_the_parser_gives(office):
+    assert load_profiles_under(EDITIONS[-1], [office]) == load_profiles_under(f"{EDITIONS[-1]} {{}}", [office])
 
 
 @pytest.mark.sampled(7)

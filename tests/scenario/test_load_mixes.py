@@ -48,6 +48,7 @@ def test_extensions_without_a_destination_are_refused(keys, more):
     assert [problem.line for problem in problems if problem.severity == "error"] == [3]
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     ("keys", "more"),
     [

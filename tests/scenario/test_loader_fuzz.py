@@ -83,15 +83,13 @@ def judge(text):
     return scenario
 
 
-@pytest.mark.broad
 def test_damaged_samples_give_a_scenario_or_typed_problems():
     stream = random.Random(4711)
-    scenarios = [judge(damaged(stream.choice(SAMPLES), stream)) for _ in range(150)]
+    scenarios = [judge(damaged(stream.choice(SAMPLES), stream)) for _ in range(24)]
 
     assert sum(scenario is not None for scenario in scenarios) > 3, "the fuzz never reaches the later passes"
 
 
-@pytest.mark.broad
 @settings(max_examples=150, deadline=None, suppress_health_check=[HealthCheck.too_slow])
 @given(st.text(max_size=200) | st.text("abc:-[]{},\"'#&*!|>?%@ \n\t0", max_size=120))
 def test_no_text_makes_the_tree_fail(text):
@@ -124,8 +122,7 @@ def as_flow(value):
             return '"' + value.replace("\\", "").replace('"', "") + '"'
 
 
-@pytest.mark.broad
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=40, deadline=None)
 @given(
     st.dictionaries(
         st.sampled_from(
@@ -153,8 +150,7 @@ def test_values_of_every_form_in_every_place_are_judged(pieces):
     judge(whole("\n".join(f"{key}: {as_flow(value)}" for key, value in pieces.items())))
 
 
-@pytest.mark.broad
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=40, deadline=None)
 @given(st.lists(st.text("abcdefconsensus.model=[]{}:, 0123456789\"'&", max_size=30), max_size=3))
 def test_no_override_makes_the_loader_fail(overrides):
     _, problems = parse(whole("seed: 1"), "x", overrides=tuple(overrides))

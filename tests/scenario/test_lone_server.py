@@ -59,6 +59,7 @@ def test_one_lone_option_is_enough_to_refuse_a_bad_network_and_the_remedy_loads(
     assert list_errors(BAD_NETWORK.replace("alone: yes", "alone: no")) == []
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     "setting",
     [

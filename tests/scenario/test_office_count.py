@@ -15,15 +15,16 @@ from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.describing.json_schema import build_scenario_schema
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_number_gives_so_many_invented_offices_which_the_resolved_file_lists():
     scenario = ipchain.load({"offices": 128})
     assert len(set(scenario.offices)) == 128
     assert scenario.offices[12:15] == ("QY", "A0", "A1")
     assert all(office.invented for office in scenario.value.offices)
     assert ipchain.load(scenario.resolved()).value.offices == scenario.value.offices
+    validator = jsonschema.Draft202012Validator(build_scenario_schema())
     for text in (scenario.to_yaml(), "{ipchain: 1, title: T, offices: {A0: {name: N, near: EM}}}"):
-        jsonschema.validate(yaml.safe_load(text), build_scenario_schema())
+        validator.validate(yaml.safe_load(text))
 
 
 def test_offices_with_one_law_share_the_work_on_their_pairs(monkeypatch):

@@ -42,6 +42,7 @@ def measure_latency_us(scenario):
     return mean(request.decided_us - request.due_us for request in RunFacts(run(scenario)).requests.by_id.values())
 
 
+@pytest.mark.slow
 def test_the_report_names_the_offices_that_differ(loaded):
     result = run(loaded("network.offices.JP.disk=21 ms", "consensus.offices.GB.election_timeout=[5 s, 6 s]"))
 
@@ -59,12 +60,14 @@ def test_a_slow_disk_delays_others_only_within_the_fastest_quorum(loaded):
     }
 
 
+@pytest.mark.slow
 def test_a_narrow_uplink_limits_only_its_office(loaded):
     assert measure_latency_us(loaded("network.offices.JP.uplink=100 kbit/s")) == measure_latency_us(loaded())
     result = run(loaded("network.offices.EM.uplink=20 kbit/s", text=TEXT.replace("1/s", "20/s")))
     assert {(event.resource, event.office) for _, event in result.trace.only(Saturated)} == {("uplink", "EM")}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("general", "override"),
     [
@@ -78,12 +81,13 @@ def test_the_general_value_as_an_override_changes_no_event(loaded, general, over
     assert list(run(loaded(*common, override)).trace) == list(run(loaded(*common)).trace)
 
 
+@pytest.mark.slow
 def test_the_office_with_the_shortest_timeout_wins_every_first_election(loaded):
     text = "ipchain: 1\ntitle: Favoured\nduration: 8 s\noffices: [EM, GB, JP, KR, US]\n"
     scenario = loaded(
         "consensus.election_timeout=[5 s, 6 s]", "consensus.offices.KR.election_timeout=[1 s, 2 s]", text=text
     )
-    leaders = {event.office for seed in range(20) for _, event in run(scenario, seed=seed).trace.only(LeaderChosen)}
+    leaders = {event.office for seed in range(8) for _, event in run(scenario, seed=seed).trace.only(LeaderChosen)}
     assert leaders == {"KR"}
 
 

@@ -109,21 +109,24 @@ def load_by_extends(before, after, path):
     return load_probe(format_yaml_document(derived), {"base.ipchain.yaml": format_yaml_document(before).encode()})
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("name", [name for name in BASES if name != "compared"])
-def test_a_value_means_the_same_by_set_extends_and_sweep_and_in_the_resolved_file(name):
-    for path, probe in BASES[name]["probes"].items():
-        before, after = build_documents(name, path, probe)
-        first, second = probe[:2]
-        written = load_probe(format_yaml_document(after))
-        routes = {"resolved": load_probe(written.resolved())}
-        if second != ABSENT:
-            sweep = {path: [second] if first == ABSENT else [first, second]}
-            routes["set"] = load_probe(format_yaml_document(before), overrides=[f"{path}={format_inline_yaml(second)}"])
-            routes["extends"] = load_by_extends(before, after, path)
-            if not path.startswith(("seed", "measure.", "budget.")):  # these belong to the whole comparison
-                *_, routes["sweep"] = load_probe(format_yaml_document(before | {"sweep": sweep})).cells.values()
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(37)
+@pytest.mark.parametrize(
+    ("name", "path"), [(name, path) for name, base in BASES.items() if name != "compared" for path in base["probes"]]
+)
+def test_a_value_means_the_same_by_set_extends_and_sweep_and_in_the_resolved_file(name, path):
+    probe = BASES[name]["probes"][path]
+    before, after = build_documents(name, path, probe)
+    first, second = probe[:2]
+    written = load_probe(format_yaml_document(after))
+    routes = {"resolved": load_probe(written.resolved())}
+    if second != ABSENT:
+        sweep = {path: [second] if first == ABSENT else [first, second]}
+        routes["set"] = load_probe(format_yaml_document(before), overrides=[f"{path}={format_inline_yaml(second)}"])
+        routes["extends"] = load_by_extends(before, after, path)
+        if not path.startswith(("seed", "measure.", "budget.")):  # these belong to the whole comparison
+            *_, routes["sweep"] = load_probe(format_yaml_document(before | {"sweep": sweep})).cells.values()
 
-        expected = describe(written)
-        for route, scenario in routes.items():
-            assert describe(scenario) == expected, (path, route)
+    expected = describe(written)
+    for route, scenario in routes.items():
+        assert describe(scenario) == expected, route

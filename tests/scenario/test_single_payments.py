@@ -115,6 +115,7 @@ def test_an_imported_patent_owes_later_fees_only_if_they_are_played(tmp_path, te
     ipchain.run(str(tmp_path / "fees.ipchain.yaml")).assert_holds()
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("outcome", ["", "refused"])
 @pytest.mark.parametrize(
     ("office", "day", "last_day"),

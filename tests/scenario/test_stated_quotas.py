@@ -23,6 +23,7 @@ SUSPENSION = propose("suspend-office, office: JP")
 EXPULSION = propose("expel-office, office: DE")
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("written", "fraction", "governance", "offices", "steps"),
     [

@@ -164,7 +164,8 @@ def test_a_pointless_value_is_refused_at_its_line(name, probe, value):
     assert f'"{probe.rpartition(".")[2]}"' in text.splitlines()[problem.spot.line - 1]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(23)
 @pytest.mark.parametrize(("name", "probe", "value"), list_subject_probes())
 def test_another_right_or_office_changes_a_legal_answer_or_is_refused(name, probe, value):
     with suppress(ScenarioError):

@@ -48,12 +48,12 @@ def test_the_expectations_of_a_textbook_experiment_hold(name):
     assert result.ok
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("size", [4, 6])
-def test_a_sample_of_the_table_of_attacks(size):
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(11)
+@pytest.mark.parametrize("cell", [*list_cells(4), *list_cells(6)], ids=lambda cell: "-".join(map(str, cell)))
+def test_a_sample_of_the_table_of_attacks(cell):
     """Six is the size at which Tendermint's quorum differs from PBFT's. `what-breaks-it` covers seven."""
-    cells = list(list_cells(size))
-    assert {cell: observe_outcome(cell, seed=1) for cell in cells} == {cell: cell.expected for cell in cells}
+    assert observe_outcome(cell, seed=1) == cell.expected
 
 
 @pytest.mark.slow

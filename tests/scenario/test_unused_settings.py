@@ -81,6 +81,7 @@ UNUSED = {
 }
 
 
+@pytest.mark.sampled(13)
 @pytest.mark.parametrize("text", UNUSED.values(), ids=UNUSED)
 def test_an_unused_value_is_refused_at_its_key_and_the_file_loads_without_it(write, text):
     before, _, rest = text.partition("⟦")
@@ -163,6 +164,7 @@ def test_resolved_and_stored_files_load(write):
     assert "W621" not in [problem.code for problem in (*problems, *stored.warnings)]
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("sweep", ["", "sweep: {duration: [5 s, 6 s]}\n"])
 def test_a_resolved_file_is_checked_after_an_edit(write, capsys, sweep):
     path = write(FOUR + sweep)

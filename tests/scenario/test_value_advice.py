@@ -92,7 +92,7 @@ PIECES = [
 ]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @given(st.lists(st.sampled_from(PIECES), max_size=7).map("".join))
 def test_a_spelling_that_counts_as_meant_is_valid(text):
     for kind in scalars.SCALARS.values():

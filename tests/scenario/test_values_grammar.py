@@ -178,7 +178,7 @@ def test_a_legal_term_written_out_reads_as_itself(term):
 READERS = [kind.read for kind in scalars.SCALARS.values()]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @given(st.sampled_from(READERS), st.text(max_size=40) | st.text("0123456789.:/%- smhinday", max_size=24))
 def test_no_text_makes_a_reader_fail(read, text):
     assert read(text) is not None

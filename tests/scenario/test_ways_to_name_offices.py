@@ -80,20 +80,21 @@ def test_every_fault_is_in_the_grid_or_has_a_reason():
     assert sorted([*OTHER_KEYS, *FAULTS_WITHOUT_OFFICE]) == sorted(key.name for key in FAULT.keywords)
 
 
+@pytest.mark.sampled(37)
+@pytest.mark.parametrize("selection", SELECTIONS)
 @pytest.mark.parametrize("kind", OTHER_KEYS)
-def test_every_fault_takes_every_selection_under_both_keys(kind, schema):
-    for selection in SELECTIONS:
-        texts = [write_fault(kind, key, selection) for key in ("office", "offices")]
-        if (kind, selection) in EXCEPTIONS:
-            assert all(map(find_errors, texts)), selection
-            continue
-        for text in texts:
-            validate(schema, text)
-        if (kind, selection) == ("byzantine", "QM"):  # `offices: QM` is released as a list without brackets
-            (fault,) = parse(HEAD + texts[1], "forms.ipchain.yaml")[0].faults
-            assert fault.what.coalition == ("QM",)
-        else:
-            assert read(texts[0]).faults == read(texts[1]).faults, selection
+def test_every_fault_takes_every_selection_under_both_keys(kind, selection, schema):
+    texts = [write_fault(kind, key, selection) for key in ("office", "offices")]
+    if (kind, selection) in EXCEPTIONS:
+        assert all(map(find_errors, texts))
+        return
+    for text in texts:
+        validate(schema, text)
+    if (kind, selection) == ("byzantine", "QM"):  # `offices: QM` is released as a list without brackets
+        (fault,) = parse(HEAD + texts[1], "forms.ipchain.yaml")[0].faults
+        assert fault.what.coalition == ("QM",)
+    else:
+        assert read(texts[0]).faults == read(texts[1]).faults
 
 
 def test_a_number_of_byzantine_offices_stands_under_both_keys(schema):
@@ -102,6 +103,7 @@ def test_a_number_of_byzantine_offices_stands_under_both_keys(schema):
     assert read(text).faults == read(write_fault("byzantine", "offices", "2")).faults
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("kind", ["latency", "loss", "corrupt", "clog", "duplicate", "reorder"])
 def test_every_fault_of_a_link_takes_both_keys(kind, schema):
     text = write_fault(kind, "between", "[QM, QN]")
@@ -109,6 +111,7 @@ def test_every_fault_of_a_link_takes_both_keys(kind, schema):
     assert read(text).faults == read(write_fault(kind, "link", "[QM, QN]")).faults
 
 
+@pytest.mark.slow
 def test_isolate_crash_and_pause_take_every_selection_in_both_forms(schema):
     forms = [("isolate: %s", "partition: {isolate: %s}"), ("crash: {office: %s}", "crash: %s")]
     for pair, selection in product([*forms, ("pause: {office: %s}", "pause: %s")], SELECTIONS):
@@ -195,6 +198,7 @@ def expect_where(where):
     return f"expect: [{{id: mine, always: agreement, where: {{{where}}}}}]"
 
 
+@pytest.mark.sampled(11)
 @pytest.mark.parametrize(
     ("comparison", "where", "cells"),
     [
@@ -230,6 +234,7 @@ def test_exclude_and_baseline_take_paths_too(schema):
     )
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("text", "message"),
     [

@@ -46,7 +46,7 @@ def test_the_lines_are_pairs_whose_chinese_takes_only_values_of_its_english():
         assert HAN.search(chinese.format(*[""] * english.count(VALUE_PLACEHOLDER), **named_values)), english
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["three-offices", "second-ledger"])
 def test_the_chinese_sheet_of_advice_and_of_a_comparison_has_no_english_sentence(name):
     page = Workbench().page("zh", name, find_scenario(name).raw.decode(), {}, seeds=1)
@@ -54,25 +54,21 @@ def test_the_chinese_sheet_of_advice_and_of_a_comparison_has_no_english_sentence
     assert load_section("zh", "page")["translation"] in page
 
 
-@pytest.mark.broad
-def test_a_copy_keeps_the_chinese_of_what_it_leaves_unchanged():
-    workbench, old = Workbench(), SHIPPED["rights/cable-cut"]["title"]
-    text = CABLE_CUT.replace(old, "Our own question")
+@pytest.mark.slow
+def test_a_copy_keeps_the_chinese_of_what_it_leaves_unchanged_and_never_translates_the_words_of_a_mark():
+    workbench = Workbench()
+    words = "Midnight passes"
+    text = CABLE_CUT.replace(SHIPPED["rights/cable-cut"]["title"], "Our own question")
+    text = text.replace("words: AURORA", f"words: {words}")
 
     assert workbench.play("mine", text, {}).answer.title.zh == ""
     page = workbench.page("zh", "mine", text, {})
-    assert set(english_sentences(page)) == {"Our own question"}
+    assert set(english_sentences(page, [words])) == {"Our own question"}
     assert 'lang="en">Our own question<' in page
     assert CHINESE["Aurora assigns the mark to Borealis through EUIPO"] in page
-    assert not HAN.search(workbench.page("en", "mine", text, {}))
-
-
-@pytest.mark.broad
-def test_the_words_of_a_mark_are_never_translated():
-    words = "Midnight passes"
-    page = Workbench().page("zh", "mine", CABLE_CUT.replace("words: AURORA", f"words: {words}"), {})
     assert words in page
     assert CHINESE[words] not in page
+    assert not HAN.search(workbench.page("en", "mine", text, {}))
 
 
 @pytest.mark.slow

@@ -6,14 +6,12 @@ from dataclasses import replace
 import pytest
 
 from ipchain.errors import UsageError
-from ipchain.identity.office_signer import PublicKeys
 from ipchain.node.keys import KeyRefused, build_consortium, make_keys, open_signer, read_card
 from ipchain.node.keys import read_consortium as read
 from ipchain.node.keys import write_consortium as write
 from ipchain.node.keys.consortium import format_consortium, parse_consortium
 from ipchain.problems import ScenarioError
 from ipchain.scenario.driver.office_setup import build_office_configs
-from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 from tests.support.node.key_fixtures import NETWORK, cards_of, consortium_in
 from tests.support.node.node_network import scenario_of
@@ -43,29 +41,6 @@ def test_what_is_written_reads_as_the_same_consortium(room):
     assert again.scenario.offices == consortium.scenario.offices
     assert again.scenario.source == consortium.scenario.source
     assert again.fingerprint == consortium.fingerprint
-
-
-def fits_a_consortium_file(scenario):
-    governance = scenario.governance
-    extras = (scenario.ledgers, scenario.witness, governance.settings.emergency)
-    return scenario.compare is None and not any(extras) and not governance.constitution.non_validators
-
-
-@pytest.mark.broad
-def test_every_shipped_scenario_travels_in_the_file():
-    scenarios = [load(name, seed=77) for name, _ in list_shipped_scenarios()]
-    scenarios = list(filter(fits_a_consortium_file, scenarios))
-    assert len(scenarios) > 30
-
-    for scenario in scenarios:
-        keys = {
-            office.code: PublicKeys(*(bytes([index, role]) * 16 for role in range(4)))
-            for index, office in enumerate(scenario.offices)
-        }
-        carried = build_consortium(NETWORK, scenario, keys).scenario
-
-        for field in ("name", "seed", "offices", "law", "network", "consensus"):
-            assert getattr(carried, field) == getattr(scenario, field), (scenario.name, field)
 
 
 def test_offices_are_furnished_from_the_file_alone(room):

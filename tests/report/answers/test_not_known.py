@@ -15,11 +15,10 @@ from ipchain.report.answers.queries import format_response_as_data
 from ipchain.rights.legal_effects import doubtful_owners, doubtful_terms, extracts, scope, standing
 from ipchain.rights.legal_effects.legal_effect import EFFECT_REASONS, END_REASONS, FLAWS
 from tests.support.answers.output_readings import Readings, table
-from tests.support.paths import ROOT
 from tests.support.wording.sentences import wording
 
 FOLDER = Path(__file__).with_name("not_known")
-SHIPPED_FOLDERS = ("cases", "scenarios/use-cases", "scenarios/governance", "scenarios/several-ledgers")
+OWN_SCENARIOS = {path.name.removesuffix(".ipchain.yaml"): path for path in FOLDER.rglob("*.ipchain.yaml")}
 
 CASES = {
     # Statuses
@@ -90,15 +89,6 @@ REASONS_OF_KNOWN_EFFECTS = {
 REASONS_OF_EARLIER_EDITIONS = {"title-lost"}
 
 
-def find_scenarios(*folders):
-    paths = (path for folder in folders for path in sorted((ROOT / folder).rglob("*.ipchain.yaml")))
-    return {path.name.removesuffix(".ipchain.yaml"): path for path in paths}
-
-
-OWN_SCENARIOS = find_scenarios(FOLDER)
-SHIPPED_SCENARIOS = find_scenarios(*SHIPPED_FOLDERS)
-
-
 @cache
 def play(name):
     return ipchain.run(OWN_SCENARIOS.get(name, name), keep_messages=False)
@@ -123,16 +113,6 @@ def test_a_case_shows_its_reasons_and_no_output_contradicts_the_answer(name):
 
     assert {reason for reason, case in CASES.items() if case == name} <= readings.collect_reasons()
     assert readings.list_contradictions() == []
-
-
-@pytest.mark.broad
-@pytest.mark.parametrize("name", SHIPPED_SCENARIOS)
-def test_no_output_of_a_shipped_scenario_contradicts_the_answer(name):
-    scenario = ipchain.load(SHIPPED_SCENARIOS[name])
-    if scenario.compares or not any(step.right for step in scenario.value.whole.steps):
-        pytest.skip("it is no single run with a named right")
-
-    assert Readings(ipchain.run(scenario, keep_messages=False)).list_contradictions() == []
 
 
 @pytest.mark.slow

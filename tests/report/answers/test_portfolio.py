@@ -4,9 +4,7 @@ import csv
 import json
 import re
 import sys
-from collections import defaultdict
 from functools import partial
-from pathlib import Path
 from unittest.mock import patch
 
 import pytest
@@ -16,17 +14,12 @@ from ipchain.api.result import reading_of
 from ipchain.cli.app import main
 from ipchain.problems import ScenarioError
 from ipchain.report.answers.replies import reply_to
-from ipchain.report.register_tables import build_rights_table
-from ipchain.rights.life_cycles.lifecycle import PHASE, Phase, State
-from ipchain.scenario.loader import load
-from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.scenario.sections.questions import Question
 from ipchain.simulator.facts.run_facts import RunFacts
-from ipchain.simulator.runner import run as run_scenario
+from tests.support.scenario.portfolios import find_disagreements
 
 pytestmark = pytest.mark.slow
 
-SHIPPED = sorted((Path(ipchain.__file__).parents[1] / "scenarios").rglob("*.ipchain.yaml"))
 MUELLER = "Müller Foods GmbH"
 HEADER = "Application number,Mark,Status,Filing date,Registration date,Expiry date,Owner,Owner country,Nice classes"
 THREE_SPELLINGS = {
@@ -255,39 +248,6 @@ def test_with_a_registry_matches_follow_its_identifiers():
     assert reruns == [("decides", []), ("decides", ["b", "n"])]
     assert result.ask("portfolio", "Namesake").value["matched"] == []
     assert "no identifier" in result.ask("portfolio", "Other").because[1].en
-
-
-def find_disagreements(run):
-    """Yield the parties whose portfolio differs from the exported `rights` table, or has a right twice."""
-    rights_by_name = defaultdict(set)
-    table = build_rights_table(run.law.registers.extracts, run.law.registers.party_names)
-    for cells in table.rows:
-        row = {column.name: cell for column, cell in zip(table.columns, cells, strict=True)}
-        if row["state"] != "granted" and PHASE[State(row["state"])] is not Phase.ENDED:
-            for name in row["owners"].split("; "):
-                rights_by_name[name].add(row["right"])
-
-    names = {party.id: {party.name} for party in run.scenario.parties}
-    for holdings in run.scenario.holdings:
-        names = {owner: {owner} for right in holdings.rights[:50] for owner in right.owners} | names
-    for extract in run.law.registers.extracts:
-        for party, new_name in extract.new_names:
-            names[party].add(new_name)
-
-    for party, own_names in names.items():
-        value = reply_to(run, Question("portfolio", party=party)).value
-        exported = set().union(*(rights_by_name[name] for name in own_names))
-        if sorted(value["owned"]) != sorted(exported) or exported.intersection(value["matched"]):
-            yield party
-
-
-@pytest.mark.broad
-@pytest.mark.parametrize("file", SHIPPED, ids=lambda file: file.name)
-def test_owned_agrees_with_the_exported_rights(file):
-    """Of a comparison, the baseline is run. A scenario without parties has nobody to ask about."""
-    scenario, *_ = load_all_cells(load(file, allow_large=True), allow_large=True)
-    if scenario.parties or scenario.holdings:
-        assert not list(find_disagreements(RunFacts(run_scenario(scenario, keep_messages=False))))
 
 
 def test_the_comparison_finds_a_portfolio_that_keeps_ended_rights():

@@ -39,7 +39,7 @@ def test_it_goes_on_after_an_error_too():
     assert gc.isenabled()
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_what_a_run_made_counts_as_old_at_once():
     with gc_disabled():
         kept = [[] for _ in range(10)]
@@ -56,7 +56,7 @@ def last_search(monkeypatch):
     return just_now
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_garbage_of_earlier_runs_is_collected_once_much_has_come(last_search):
     with gc_disabled():
         left = weakref.ref(Cycle())
@@ -70,11 +70,11 @@ def test_garbage_of_earlier_runs_is_collected_once_much_has_come(last_search):
         assert left() is None
 
 
-@pytest.mark.broad
-def test_existing_objects_are_scanned_once_and_not_before_every_run(last_search):
+def test_existing_objects_are_scanned_once_and_not_before_every_run(last_search, monkeypatch):
     """With a notebook's libraries loaded, a full collection takes as long as a small run."""
     last_search.allocated_blocks = 0
-    loaded = [[] for _ in range(2 * MAX_NEW_BLOCKS)]
+    monkeypatch.setattr(gc_pause, "MAX_NEW_BLOCKS", 10_000)
+    loaded = [[] for _ in range(2 * gc_pause.MAX_NEW_BLOCKS)]
     with gc_disabled():
         assert last_search.allocated_blocks > len(loaded)
     searches = gc.get_stats()[2]["collections"]

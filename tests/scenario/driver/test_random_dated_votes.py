@@ -12,7 +12,7 @@ STORY_WITH_LATE_BALLOT = 15
 STORY_WITH_POSTPONED_PROPOSAL = 150
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("number", range(len(MODELS)))
 def test_votes_with_dates_have_the_outcomes_and_days_of_continuous_time(number):
     assert list_differences(draw_story(number)) == []
@@ -27,7 +27,6 @@ def test_a_ledger_that_does_not_count_the_omitted_time_is_found(monkeypatch):
     assert any("too-late" in difference for difference in differences)
 
 
-@pytest.mark.broad
 def test_a_missing_window_for_the_deadline_of_a_postponed_proposal_is_found(monkeypatch):
     story = draw_story(STORY_WITH_POSTPONED_PROPOSAL)
     assert list_differences(story) == []

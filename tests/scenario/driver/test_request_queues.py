@@ -42,13 +42,11 @@ def test_a_joint_assignment_waits_for_each_of_its_rights():
     assert list_executed("register: 4", **acts) == list(acts)
 
 
-@pytest.mark.broad
 def test_a_filing_keeps_its_place_while_it_waits_for_its_priority_right():
     acts = {"sale": sale("old"), "claim": filing("new", ", priority_of: old"), "rival": filing("other")}
     assert list_executed("register: 2, assign: 4", **acts) == list(acts)
 
 
-@pytest.mark.broad
 def test_an_assignment_of_another_right_does_not_wait():
     acts = {"filing": filing("new"), "sale": sale("new"), "unrelated": sale("old")}
     assert list_executed("register: 4, assign: 2", **acts) == ["unrelated", "filing", "sale"]

@@ -26,7 +26,8 @@ def ballots(result):
     return {(one.motion, one.voter): one.choice for one in RunFacts(result).motions.ballots}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("governance", [*LAPSES][::2])
 def test_lapsed_motions_agree_with_the_binomial_formula(governance):
     turnout = Fraction(2, 3)
@@ -34,10 +35,10 @@ def test_lapsed_motions_agree_with_the_binomial_formula(governance):
     assert least <= lapsed(governance, turnout, 100, seed=1) <= most
 
 
-@pytest.mark.broad
 def test_the_interval_excludes_a_wrong_turnout():
-    least, most = interval(100, LAPSES["quota: 2/3"](Fraction(2, 3)), 0.01)
-    assert not least <= lapsed("quota: 2/3", Fraction(1, 2), 100, seed=1) <= most
+    _, most = interval(100, LAPSES["quota: 2/3"](Fraction(2, 3)), 0.01)
+    least_at_lower_turnout, _ = interval(100, LAPSES["quota: 2/3"](Fraction(1, 2)), 0.01)
+    assert most < least_at_lower_turnout
 
 
 @pytest.mark.slow

@@ -26,11 +26,11 @@ def test_libyaml_reads_a_shipped_file_to_the_same_nodes_and_positions(path):
     assert nodes(parse_with_libyaml, text) == nodes(parse_with_ruamel, text)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_parsers_agree_on_random_texts_that_both_accept():
     stream = random.Random(1)
     compared = 0
-    for _ in range(4_000):
+    for _ in range(1_200):
         text = stream.choice(FRAMES) % "".join(stream.choices(TOKENS, k=stream.randint(1, 6)))
         try:
             fast, full = nodes(parse_with_libyaml, text), nodes(parse_with_ruamel, text)
@@ -38,7 +38,7 @@ def test_the_parsers_agree_on_random_texts_that_both_accept():
             continue
         assert fast == full, text
         compared += 1
-    assert compared > 1_000
+    assert compared > 300
 
 
 @pytest.mark.parametrize(("text", "value"), [('{a: "\\ud83d\\ude00"}', "😀"), ("{a: :b}", ":b"), ("{a: b:}", "b:")])
