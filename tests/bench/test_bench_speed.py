@@ -8,7 +8,7 @@ import pytest
 from tests.bench import bench_outcomes, bench_speed, short_workloads
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_every_short_workload_runs(tmp_path):
     command = [sys.executable, "-m", short_workloads.__name__, *short_workloads.WORKLOADS]
     process = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, timeout=240, check=False)
@@ -16,7 +16,7 @@ def test_every_short_workload_runs(tmp_path):
     assert len(process.stdout.splitlines()) == len(short_workloads.WORKLOADS)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_benchmark_of_the_outcome_metrics_reaches_each_part():
     _, seconds_by_part = bench_outcomes.measure(bench_outcomes.CASES["tour"]())
     assert set(seconds_by_part) == set(bench_outcomes.PARTS)

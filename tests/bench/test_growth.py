@@ -17,8 +17,11 @@ BOUNDED_SCANS = {"Retransmitter.end_period.<locals>.<genexpr>"}
 """An office that stays cut off retransmits its backlog, up to `MAX_RELAYED_ENTRIES`, which these sizes do not reach."""
 
 
-def count_lines(case, size, folder, execute=seconds):
-    """Count the lines that each function executes, from the loaded scenario to its written folder."""
+def count_lines(case, size, folder, execute=seconds, only=()):
+    """Count the lines that each function executes, from the loaded scenario to its written folder.
+
+    Tracing is slow, so `only` can name the functions that matter.
+    """
     scenario = loaded(case, size, folder)
     lines = Counter()
 
@@ -27,6 +30,8 @@ def count_lines(case, size, folder, execute=seconds):
         return trace
 
     def trace_own_code(frame, _event, _argument):
+        if only and frame.f_code.co_qualname not in only:
+            return None
         return trace if frame.f_globals.get("__name__", "").startswith("ipchain.") else None
 
     previous_trace = sys.gettrace()
@@ -38,10 +43,10 @@ def count_lines(case, size, folder, execute=seconds):
     return lines
 
 
-def find_quadratic_functions(case, folder, execute=seconds):
+def find_quadratic_functions(case, folder, execute=seconds, only=()):
     """Find the functions in which the second half of the added size costs far more than the first."""
     execute(case, loaded(case, 2, folder))  # imports and tables
-    small, medium, large = (count_lines(case, factor * SIZE, folder, execute) for factor in (1, 2, 3))
+    small, medium, large = (count_lines(case, factor * SIZE, folder, execute, only) for factor in (1, 2, 3))
     quadratic_functions = set()
     for function in large:
         first_increase = medium[function] - small[function]
@@ -50,21 +55,6 @@ def find_quadratic_functions(case, folder, execute=seconds):
         if is_costly and second_increase > 1.5 * first_increase:  # a pure square gives 5 / 3
             quadratic_functions.add(function)
     return quadratic_functions - BOUNDED_SCANS
-
-
-@pytest.mark.broad
-@pytest.mark.parametrize(
-    "case",
-    [
-        "refusals",
-        "refusals-among-changes",
-        "partitions",
-        pytest.param("licence-steps", marks=pytest.mark.broad),
-        pytest.param("refused-exclusive-licences", marks=pytest.mark.broad),
-    ],
-)
-def test_no_function_is_quadratic(case, tmp_path):
-    assert find_quadratic_functions(case, tmp_path) == set()
 
 
 def judge_licences(_case, scenario):
@@ -78,21 +68,33 @@ def judge_licences(_case, scenario):
     find_licence_conflicts(records)
 
 
-@pytest.mark.sampled_in_ci(4)
-@pytest.mark.parametrize("case", ["exclusive-licences", "ended-licences", "dated-licences", "own-register-licences"])
-def test_a_licence_does_not_revisit_the_earlier_ones(case, tmp_path):
-    assert find_quadratic_functions(case, tmp_path, judge_licences) == set()
+@pytest.mark.sampled_in_ci(11)
+@pytest.mark.parametrize(
+    ("case", "execute"),
+    [
+        ("exclusive-licences", judge_licences),
+        ("ended-licences", judge_licences),
+        ("dated-licences", judge_licences),
+        ("own-register-licences", judge_licences),
+        ("refusals", seconds),
+        ("refusals-among-changes", seconds),
+        ("partitions", seconds),
+        ("licence-steps", seconds),
+        ("refused-exclusive-licences", seconds),
+    ],
+)
+def test_no_function_is_quadratic(case, execute, tmp_path):
+    assert find_quadratic_functions(case, tmp_path, execute) == set()
 
 
-@pytest.mark.broad
 def test_a_motion_does_not_revisit_the_earlier_ones(tmp_path):
     """The charts change their method at these sizes, so only the functions that once scanned all motions are held."""
-    small, large = (count_lines("amendments", size, tmp_path) for size in (4, 12))
-    for function in ("amend_constitution", "_remove_leavers", "find_voting_days"):
+    functions = ("amend_constitution", "_remove_leavers", "find_voting_days")
+    small, large = (count_lines("amendments", size, tmp_path, only=functions) for size in (4, 12))
+    for function in functions:
         assert 0 < large[function] <= 3.5 * small[function], function
 
 
-@pytest.mark.broad
 def test_a_planted_scan_of_all_faults_is_found(monkeypatch, tmp_path):
     find_id = switches.find_written_fault_id
 
@@ -100,4 +102,5 @@ def test_a_planted_scan_of_all_faults_is_found(monkeypatch, tmp_path):
         return {other.id: find_id(other, scenario) for other in scenario.faults}[fault.id]
 
     monkeypatch.setattr(switches, "find_written_fault_id", scan_all_faults)
-    assert "find_written_fault_id" in find_quadratic_functions("partitions", tmp_path)
+    functions = {"find_written_fault_id"}
+    assert find_quadratic_functions("partitions", tmp_path, only=functions) == functions

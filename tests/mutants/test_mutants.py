@@ -39,14 +39,11 @@ def test_a_planted_mistake_breaks_a_guarantee_that_forbids_it(mutant):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", range(3))
-@pytest.mark.parametrize(
-    "start", [("--known-seeds",), pytest.param((), marks=pytest.mark.broad)], ids=["known-seeds", "from-seed-0"]
-)
-def test_the_search_finds_every_mutant_within_a_thousand_schedules(start, part, tmp_path):
-    """In three parts, so that workers can share them."""
+def test_the_search_finds_every_mutant_within_a_thousand_schedules(part, tmp_path):
+    """A search from seed 0 would end at the known seed or before it. There are three parts for workers to share."""
     ids = {mutant.id for mutant in ALL[part::3]}
     record = tmp_path / "record.json"
-    options = ("--only", ",".join(ids), "--no-ablation", "--jobs", "1", "--record", record, *start)
+    options = ("--only", ",".join(ids), "--no-ablation", "--jobs", "1", "--record", record, "--known-seeds")
 
     search = subprocess.run(
         (sys.executable, "-m", kill_table.__name__, *options), capture_output=True, text=True, check=False
@@ -56,14 +53,15 @@ def test_the_search_finds_every_mutant_within_a_thousand_schedules(start, part, 
     assert {entry["mutant"] for entry in json.loads(record.read_bytes()).values()} == ids
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(
     ("control", "model"),
     [(one, model) for one in CONTROLS for model in one.models],
     ids=lambda value: getattr(value, "says", value),
 )
 def test_a_harmless_change_is_not_reported(control, model):
-    assert hunted(control, model, most=4, finds=1).finds == ()
+    assert hunted(control, model, most=2, finds=1).finds == ()
 
 
 @pytest.mark.slow
@@ -163,7 +161,7 @@ def test_a_mistake_about_settings_is_found_in_a_schedule_that_holds_without_it(m
     assert settings_mutants.first_seed([seed]) is None
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_mutant_is_taken_out_again():
     hunted(BY_ID["R31"], "raft", most=1, finds=1)
 

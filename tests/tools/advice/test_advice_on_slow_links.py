@@ -1,12 +1,10 @@
 """Advice on slow or distant links: it tries and prints longer timeouts, and blames the links if they are the cause."""
 
 from fractions import Fraction
-from functools import cache
 from pathlib import Path
 
 import pytest
 
-import ipchain
 from ipchain.foundation.names import SECOND, YEAR
 from ipchain.scenario.loader import load_text
 from ipchain.tools.advice.needs import model
@@ -30,13 +28,6 @@ bandwidth: 64 kbit/s
 """A block with one filing takes 15 s to reach all offices."""
 
 
-@cache
-def advise_among(models, text):
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(model, "MODELS_BY_PREFERENCE", models)
-        return advise(text)
-
-
 def find_link_limit(text, model_name, need):
     def question(judge):
         candidate = CandidateDesign(model_name)
@@ -56,23 +47,6 @@ def test_a_model_whose_leader_is_unsteady_by_default_fits_with_longer_timeouts(m
 
     assert ask(text, lambda judge: judge.judge_need(candidate, frozenset(), NEEDS["wait"])).reason == "unsteady"
     assert ask(text, lambda judge: TimerSearch(judge, candidate).find_fitting_remedies()) == {"long"}
-
-
-@pytest.mark.broad
-def test_the_longer_timeouts_are_printed_and_written_into_the_choice():
-    """Over ten seeds, four times the timeouts are not enough."""
-    advice = advise_among(("hotstuff",), MODEMS + "needs: {wait: 2 min}")
-    choice = ipchain.load_text(advice.replays["choice.yaml"])
-    settings = choice.value.consensus.settings
-    printed_timeouts = "pacemaker_timeout 32 s, pacemaker_timeout_cap 8 min"
-
-    assert (settings.pacemaker_timeout_us, settings.pacemaker_timeout_cap_us) == (32 * SECOND, 480 * SECOND)
-    assert any(
-        f"HotStuff: {printed_timeouts}. Also tried: 4 times longer" in str(line)
-        for line in render_advice_lines(advice, "en")
-    )
-    assert printed_timeouts in render_advice_page(advice, "en").decode()
-    assert "pacemaker_timeout 32 s" in render_advice_page(advice, "zh").decode()
 
 
 @pytest.mark.slow
@@ -102,9 +76,10 @@ def test_trials_with_many_remedies_have_distinct_names_that_a_scenario_accepts()
     assert [cell.name for cell in scenario.compare.cells] == [trial.name for trial in trials]
 
 
-@pytest.mark.broad
-def test_nothing_fits_because_of_the_links_and_only_after_longer_timeouts():
-    advice = advise_among(("hub", "hotstuff"), MODEMS + "needs: {wait: 1 s}")
+@pytest.mark.slow
+def test_nothing_fits_because_of_the_links_and_only_after_longer_timeouts_which_are_printed(monkeypatch):
+    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub", "hotstuff"))
+    advice = advise(MODEMS + "needs: {wait: 1 s}")
     hotstuff = advice.register.rows[1]
     wait = hotstuff.results[0]
 
@@ -115,10 +90,19 @@ def test_nothing_fits_because_of_the_links_and_only_after_longer_timeouts():
     assert {"long", "longer"} <= {*hotstuff.remedies, *hotstuff.also_tried}
     assert f"pacemaker_timeout: {hotstuff.timeouts['pacemaker_timeout']}" in advice.replays[wait.replay]
     assert list(against_replays(advice)) == []
-    assert wording("advice.limit-bandwidth", "zh") in render_advice_page(advice, "zh").decode()
+
+    timeouts = [f"{key} {hotstuff.timeouts[key]}" for key in ("pacemaker_timeout", "pacemaker_timeout_cap")]
+    english, chinese = (render_advice_page(advice, language).decode() for language in ("en", "zh"))
+    assert any(
+        f"HotStuff: {', '.join(timeouts)}. Also tried: " in str(line) for line in render_advice_lines(advice, "en")
+    )
+    assert ", ".join(timeouts) in english
+    assert timeouts[0] in chinese
+    assert wording("advice.limit-bandwidth", "zh") in chinese
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("text", "model_name", "need", "limit"),
     [

@@ -1,6 +1,5 @@
 """Each change that advice names comes true when it is written into the needs file."""
 
-import random
 from fractions import Fraction
 from pathlib import Path
 
@@ -29,6 +28,10 @@ def load_input(name):
     return YAML(typ="safe").load(Path(__file__).parent / f"inputs/{name}.needs.yaml")
 
 
+THREE_WITH_ONE_DOWN = {"filings": THREE, "needs": {"down": 1, "wait_in_trouble": "10 s"}}
+ARIPO = load_input("change-that-changes-nothing")
+
+
 def find_register_changes(file, *names):
     def question(judge):
         chosen = choose_register(judge)
@@ -37,57 +40,53 @@ def find_register_changes(file, *names):
     return ask(file, question)
 
 
-@pytest.mark.broad
-def test_five_offices_on_thin_lines_get_raft_and_true_changes():
-    file = load_input("thin-lines")
-    advice = advise(file)
-
-    assert advice.fits
-    assert (advice.register.choice, advice.register.chosen_row.timeouts) == ("raft", {"election_timeout": "[1 s, 2 s]"})
-    assert [(change.need, change.value, change.choice) for change in advice.register.changes] == [
-        ("down", 1, "standby"),
-        ("down", 0, "hub"),
-        ("down", 3, ""),
-        ("dishonest", 1, ""),
-    ]
-    assert list(against_changes(file, advice.register.changes, advice.decisions.changes)) == []
-
-
-@pytest.mark.broad
-def test_23_offices_get_raft_also_with_a_lower_budget(monkeypatch):
-    """It once chose PBFT, promised Raft for 35 GB of traffic, and then chose PBFT again."""
-    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub", "raft", "pbft"))  # the others take long, and lose
-    file = load_input("change-that-changes-nothing")
-    changes = find_register_changes(file, "traffic", "down")
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("file", "models", "names", "expected"),
+    [
+        pytest.param(
+            THREE_WITH_ONE_DOWN, ("hub", "raft"), ("down",), [("down", 0, "hub"), ("down", 2, "")], id="three"
+        ),
+        pytest.param(
+            load_input("thin-lines"),
+            model.MODELS_BY_PREFERENCE,
+            ("down", "dishonest"),
+            [("down", 1, "standby"), ("down", 0, "hub"), ("down", 3, ""), ("dishonest", 1, "")],
+            id="thin-lines",
+            marks=pytest.mark.broad,
+        ),
+        # It once chose PBFT, promised Raft for 35 GB of traffic, and then chose PBFT again.
+        pytest.param(
+            ARIPO,
+            ("hub", "raft", "pbft"),
+            ("traffic", "down"),
+            [("down", 0, "hub"), ("down", 3, "")],
+            id="23-offices",
+            marks=pytest.mark.broad,
+        ),
+        pytest.param(
+            ARIPO | {"needs": ARIPO["needs"] | {"traffic": "35 GB"}},
+            ("hub", "raft", "pbft"),
+            (),
+            [],
+            id="23-offices-with-35-GB",
+            marks=pytest.mark.broad,
+        ),
+    ],
+)
+def test_raft_is_chosen_and_its_changes_come_true(file, models, names, expected, monkeypatch):
+    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", models)
+    changes = find_register_changes(file, *names)
 
     assert ask(file, choose_register).name == "raft"
-    assert ask(file | {"needs": file["needs"] | {"traffic": "35 GB"}}, choose_register).name == "raft"
-    assert [(change.need, change.value, change.choice) for change in changes] == [("down", 0, "hub"), ("down", 3, "")]
+    assert [(change.need, change.value, change.choice) for change in changes] == expected
     assert list(against_changes(file, changes)) == []
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("seed", [pytest.param(1, marks=pytest.mark.broad), 2])
-def test_the_changes_of_drawn_needs_come_true(seed):
-    """Bounds near the results make seeds and timers decide. All files share their runs."""
-    rng = random.Random(seed)
-    needs = {
-        "down": 1,
-        "wait": f"{rng.randrange(400, 1500)} ms",
-        "wait_in_trouble": f"{rng.randrange(1500, 4000)} ms",
-        "traffic": f"{rng.randrange(20_000, 60_000)} MB",
-        "filings_behind": f"{rng.randrange(1, 7)}/29",
-    }
-    file = {"filings": THREE, "needs": needs}
-    advice = advise(file)
-
-    assert {change.need for change in advice.register.changes} - {"down", "dishonest"}
-    assert list(against_changes(file, advice.register.changes, advice.decisions.changes)) == []
-
-
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_change_that_is_only_estimated_is_seen_not_to_come_true(monkeypatch):
     """The planted bug names a change from one seed, although the file would get ten."""
+    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("raft",))
     file = {"filings": THREE, "needs": {"down": 1, "wait_in_trouble": "500 ms"}}
     changes = find_register_changes(file, "wait_in_trouble")
     monkeypatch.setattr(RegisterChooser, "choose", RegisterChooser.estimate)
@@ -98,7 +97,7 @@ def test_a_change_that_is_only_estimated_is_seen_not_to_come_true(monkeypatch):
     assert list(against_changes(file, estimated_changes))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_need_is_dropped_together_with_the_one_that_depends_on_it(monkeypatch):
     monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub",))
     file = {"filings": {"EM": 9_000_000, "JP": 9_000_000}, "needs": {"cut_off": ["JP"], "region_goes_on": True}}

@@ -3,6 +3,7 @@
 import pytest
 
 from ipchain.tools.advice.choice import Adviser
+from ipchain.tools.advice.needs import model
 from ipchain.tools.advice.needs.model import CandidateDesign
 from ipchain.tools.advice.needs.reading import parse_needs
 from ipchain.tools.advice.needs.table import NEEDS
@@ -20,8 +21,8 @@ def judge(file, candidate, need):
     return ask(file, lambda judge: judge.judge_need(candidate, frozenset(), NEEDS[need]))
 
 
-@pytest.mark.broad
-def test_a_distant_office_that_joins_makes_the_advice_fail():
+def test_a_distant_office_that_joins_makes_the_advice_fail(monkeypatch):
+    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub",))
     file = {"filings": {"PL": 15000}, "joining": {"AU": 70000}, "needs": {"wait": "300 ms"}}
     advice = advise(file)
     wait = advice.register.rows[0].results[0]

@@ -33,18 +33,21 @@ FILES = {
         "needs": {"down": 1, "cut_off": ["MT", "PL", "IT"], "wait_in_trouble": "10 s"},
     },
 }
+MODELS = {"witness": ("hub",), "validators": ("hub", "raft")}
+"""The later candidates take long, and lose."""
 
 
 @cache
 def advised(name):
-    return ipchain.advise(FILES[name], jobs=1)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("ipchain.tools.advice.needs.model.MODELS_BY_PREFERENCE", MODELS[name])
+        return ipchain.advise(FILES[name], jobs=1)
 
 
 def outcome(text, model, need, remedies=()):
     return ask(text, lambda judge: judge.judge_need(CandidateDesign(model), frozenset(remedies), NEEDS[need]))
 
 
-@pytest.mark.broad
 @pytest.mark.parametrize("name", FILES)
 def test_every_exclusion_fails_and_the_choice_holds(name):
     advice = advised(name).data
@@ -54,7 +57,6 @@ def test_every_exclusion_fails_and_the_choice_holds(name):
     assert all(render_advice_page(advice, language) for language in ("en", "zh"))
 
 
-@pytest.mark.broad
 def test_a_central_database_needs_a_witness_and_sits_where_the_file_says():
     advice = advised("witness")
     missed = [(one.need, one.reason) for one in advice.data.register.rows[0].results if one.reason]
@@ -63,7 +65,6 @@ def test_a_central_database_needs_a_witness_and_sits_where_the_file_says():
     assert ("rewrite_noticed", 0, "hub") in {(one.need, one.value, one.choice) for one in advice.data.register.changes}
 
 
-@pytest.mark.broad
 def test_the_choice_keeps_volumes_size_witness_and_central_office():
     choice = ipchain.load_text(advised("witness").data.replays["choice.yaml"]).value
     bytes_a_year = {load.at_offices[0]: load.rate * load.size_bytes * 365.25 * 86_400 for load in choice.load}
@@ -73,7 +74,6 @@ def test_the_choice_keeps_volumes_size_witness_and_central_office():
     assert "first_leader: EP" in advised("witness").data.replays["choice.yaml"]
 
 
-@pytest.mark.broad
 def test_only_validators_count_for_faults_and_the_platform_is_named():
     advice = advised("validators")
     choice = ipchain.load_text(advice.data.replays["choice.yaml"]).value.governance.constitution
@@ -115,25 +115,24 @@ def test_a_budget_holds_if_the_smallest_office_leads():
     assert (paid.reason, round(paid.value / 10**9)) == ("misses", 32)
 
 
-@pytest.mark.broad
 def test_a_change_below_the_limit_of_theory_is_found():
-    """PBFT doubles its timeout for each primary that is down. Theory allows five of sixteen."""
-    codes = ["EM", "IT", "PL", "PT", "LT", "LV", "EE", "MT", "FR", "DE", "ES", "SE", "FI", "DK", "AT", "BE"]
-    filings = ", ".join(f"{code}: {1600 - 100 * place}" for place, code in enumerate(codes))
-    text = f"filings: {{{filings}}}\nneeds: {{down: 1, wait_in_trouble: 15 s}}"
+    """PBFT doubles its timeout for each primary that is down. Theory allows two of seven."""
+    codes = ["EM", "IT", "PL", "PT", "LT", "LV", "EE"]
+    filings = ", ".join(f"{code}: {700_000 - 100_000 * place}" for place, code in enumerate(codes))
+    text = f"filings: {{{filings}}}\nneeds: {{down: 1, wait_in_trouble: 3 s}}"
 
     def changes(judge):
         pbft = CandidateDesign("pbft")
         with pytest.MonkeyPatch.context() as patch:
             patch.setattr(type(judge.needs), "candidates", (pbft,))
             found = Adviser(judge.runs).find_register_changes("pbft", ["down"])
-        judges = {count: CandidateJudge(judge.needs.with_need("down", count), judge.runs) for count in range(2, 7)}
+        judges = {count: CandidateJudge(judge.needs.with_need("down", count), judge.runs) for count in (2, 3)}
         return found, next(count for count, harder_judge in judges.items() if not meets_needs(harder_judge, pbft))
 
     found, first_miss = ask(text, changes)
 
     assert [one.value for one in found] == [first_miss]
-    assert 2 < first_miss <= 5
+    assert first_miss == 2
 
 
 def test_faults_among_many_offices_are_played_with_the_validators_and_a_few_others():

@@ -50,12 +50,13 @@ def test_four_offices_with_one_down_are_offered_the_standby_and_told_whom_they_t
     assert ipchain.run(ipchain.load_text(advice.replays["choice.yaml"])).ok
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize(
     ("keys", "choice"),
     [
-        ({"needs": {"down": 1, "wait_in_trouble": "3 min"}}, "standby"),
         ({"needs": {"down": 1, "wait_in_trouble": "10 s"}}, "raft"),
+        ({"needs": {"down": 1, "wait_in_trouble": "3 min"}}, "standby"),
         ({"needs": {"down": 1, "rewrite_noticed": "6 h"}}, "standby-witness"),
         ({"needs": {"down": 1}, "joining": {"FR": 5}, "central": "MT"}, "standby"),
         ({"needs": {"cut_off": ["EM"]}}, "standby"),

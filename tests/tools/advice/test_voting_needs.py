@@ -13,6 +13,7 @@ from ipchain.simulator.comparisons.comparison import compare
 from ipchain.simulator.comparisons.workers import WorkerPool
 from ipchain.tools.advice.choice import Adviser
 from ipchain.tools.advice.decisions import VotingRuleEvaluator
+from ipchain.tools.advice.needs import model
 from ipchain.tools.advice.needs.model import Trial
 from ipchain.tools.advice.needs.reading import parse_needs
 from ipchain.tools.advice.needs.table import NEEDS as NEEDS_TABLE
@@ -33,7 +34,12 @@ needs: {lapsed: 40 %, time_to_decide: 5 days, losing: 50 %}
 """
 
 
-@pytest.mark.broad
+@pytest.fixture(autouse=True)
+def _one_register(monkeypatch):
+    """The voting rule does not depend on the register, whose other candidates would take most of the time."""
+    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub",))
+
+
 def test_unanimity_is_excluded_for_lapsing_and_the_exclusion_replays(tmp_path):
     advice = advise(parse_needs(NEEDS, "t")[0], where=WorkerPool(1)).advice
     results = {row.name: {one.need: one for one in row.results} for row in advice.decisions.rows}
@@ -70,7 +76,6 @@ def test_a_quota_that_no_usual_rule_has_is_found():
     )
 
 
-@pytest.mark.broad
 def test_a_rule_that_rejects_everything_is_not_chosen_for_seldom_lapsing():
     decisions = decided({"filings": TEN, "voters": {"turnout": "60 %", "support": "60 %"}, "needs": {"lapsed": "10 %"}})
     unanimity = next(row for row in decisions.rows if row.name == "unanimity")
@@ -96,7 +101,6 @@ def test_the_enumeration_sees_a_missed_rule_and_one_that_adopts_too_little():
     assert any("adopts only" in one for one in against_quotas(SEVEN_OF_EIGHT, replace(decisions, choice="unanimity")))
 
 
-@pytest.mark.broad
 def test_the_nearest_change_of_the_rule_is_named():
     """Between the file's value and the named one, the choice stays."""
     named = {(one.need, one.value): one.choice for one in decided(SEVEN_OF_EIGHT).changes}
@@ -117,7 +121,6 @@ def test_the_own_rule_wins_if_it_fits_and_is_shown_if_not():
     assert (blocked.choice, blocked.rows[0].name, blocked.rows[0].fits) == ("two-thirds", "own-rule", False)
 
 
-@pytest.mark.broad
 def test_a_figure_that_cannot_be_counted_is_not_known():
     codes = list(dict.fromkeys([*list_offices_with_file(), "AP", "AT", "ES", "FI", "KE", "NZ", "SE"]))
     assert len(codes) > MAX_SPLIT_PLAYERS  # fewer are counted with any weights
@@ -130,7 +133,7 @@ def test_a_figure_that_cannot_be_counted_is_not_known():
     ]
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("name", ["own-rule", "square-root-2-of-3-cast-present-1-of-2"])
 def test_motions_counted_without_a_ledger_end_as_in_a_run(name):
     own = "rule: {model: two-chamber, weights: {EM: 5, KE: 2}, veto: AP, present: 2/3}"
@@ -168,9 +171,10 @@ def test_a_need_that_no_rule_meets_after_joining_fails_the_advice():
     assert list(against_replays(advice.data)) == []
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("faults", [{}, {"down": 1}], ids=["hub", "raft"])
-def test_the_rule_holds_in_the_chosen_scenario_after_the_admission(faults):
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize(("register", "faults"), [("hub", {}), ("standby", {"down": 1})], ids=["hub", "standby"])
+def test_the_rule_holds_in_the_chosen_scenario_after_the_admission(register, faults, monkeypatch):
+    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", (register,))
     advice = ipchain.advise(FILINGS | {"needs": FILINGS["needs"] | faults}, jobs=1).data
     two_thirds = next(one for one in advice.decisions.rows[0].results if one.need == "filings_behind")
 
@@ -187,7 +191,7 @@ def test_the_rule_holds_in_the_chosen_scenario_after_the_admission(faults):
     assert ipchain.run(ipchain.load_text(advice.replays["choice.yaml"].replace("\nload:\n", f"\n{steps}load:\n"))).ok
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("seed", range(1, 4))
 def test_drawn_needs_with_joining_offices_agree_with_the_coalitions(seed):
     file = drawn_votes(seed, sizes=range(6, 9))

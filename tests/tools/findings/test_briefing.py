@@ -48,7 +48,7 @@ def with_first(**changes):
     return replace(whole, findings=(replace(whole.findings[0], **changes), *whole.findings[1:]))
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_it_prints_on_two_sheets_at_nine_points(browser, tmp_path, language):
     with opened(browser, tmp_path, render_briefing(language)) as reading:
@@ -68,9 +68,9 @@ def test_it_prints_on_two_sheets_at_nine_points(browser, tmp_path, language):
         assert paper.sheets_with(notices[0]) == 2
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_the_harmonisation_table_is_an_annex_of_one_sheet(browser, tmp_path, language):
+def test_the_harmonisation_table_is_an_annex_of_one_sheet_and_all_fits_a_phone(browser, tmp_path, language):
     with opened(browser, tmp_path, render_briefing(language, table=compute_shipped_table())) as reading:
         paper = printed(reading.page, tmp_path / "briefing.pdf")
         assert serious_findings(reading.page) == []
@@ -129,7 +129,6 @@ def test_it_says_where_the_findings_are_that_it_leaves_out():
     assert wording("finding.selection", count=len(findings) + 1) in page
 
 
-@pytest.mark.broad
 def test_a_text_that_is_too_long_for_its_sheet_or_its_figure_would_be_found(browser, tmp_path):
     long = "<b>long</b> " * 200
     figure = replace(load_shipped_findings().findings[0].figure, title=long)
@@ -138,9 +137,3 @@ def test_a_text_that_is_too_long_for_its_sheet_or_its_figure_would_be_found(brow
         assert reading.page.locator("article b").count() == len(SELECTION.findings)
     with opened(browser, tmp_path, render_briefing("en", with_first(gist=long))) as reading:
         assert len(printed(reading.page, tmp_path / "long.pdf").sheets) > 2
-
-
-@pytest.mark.broad
-def test_it_fits_a_phone(browser, tmp_path):
-    with opened(browser, tmp_path, render_briefing("en"), viewport={"width": 320, "height": 640}) as reading:
-        assert reading.page.evaluate("document.documentElement.scrollWidth") == 320

@@ -62,7 +62,7 @@ def test_the_outcome_of_a_step_is_printed_by_its_name(tmp_path):
     assert " = final " not in output
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_printed_command_gives_the_printed_value(tmp_path):
     lines = [line.strip() for line in ipchain("findings", "outdated-answers", cwd=tmp_path).out.splitlines()]
     place = next(place for place, line in enumerate(lines) if line.startswith("latest = "))
@@ -71,18 +71,20 @@ def test_a_printed_command_gives_the_printed_value(tmp_path):
     assert lines[place].split()[2] == asked["value"]["states"]["DE"] == "surrendered"
 
 
-@pytest.mark.broad
-def test_the_command_line_accepts_the_flags_of_every_printed_command(tmp_path):
+@pytest.mark.slow
+@pytest.mark.parametrize("stride", [29, pytest.param(1, marks=pytest.mark.broad)])
+def test_the_command_line_accepts_the_flags_of_every_printed_command(tmp_path, stride):
     listed = json.loads(ipchain("findings", "--json", cwd=tmp_path).out)
     commands = [shlex.split(command)[1:] for one in listed for command in one["commands"] if " --" in command]
     assert len(commands) > 10
-    assert [one for one in commands if ipchain(*one, "--dry-run", cwd=tmp_path).code] == []
+    assert [one for one in commands[::stride] if ipchain(*one, "--dry-run", cwd=tmp_path).code] == []
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_contradiction_exits_with_1_and_no_briefing_is_written(tmp_path, monkeypatch):
     whole = load_shipped_findings()
-    finding = replace(next(one for one in whole.findings if one.id == "stolen-key"), in_briefing=True)
+    finding = next(one for one in whole.findings if one.id == "stolen-key")
+    finding = replace(finding, in_briefing=True, runs=finding.runs[:2])
     words = ("findings", "--check", "--briefing", "it.html")
     monkeypatch.setattr(
         verb, "load_shipped_findings", lambda: replace(whole, first=finding.id, conclusions=(), findings=(finding,))
@@ -108,7 +110,7 @@ def test_it_writes_the_briefing(tmp_path):
     assert ipchain("findings", "--briefing", "简报.html", cwd=tmp_path).code == 0, "its earlier output is replaced"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_it_prints_the_harmonisation_table_by_number_or_id(tmp_path):
     table = localize_table(compute_shipped_table(), "en")
     printed = ipchain("findings", str(table.number), "-v", cwd=tmp_path).out
@@ -120,7 +122,7 @@ def test_it_prints_the_harmonisation_table_by_number_or_id(tmp_path):
     assert f"See finding {table.number}." in ipchain("findings", "1", cwd=tmp_path).out
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_it_saves_the_table_with_scenarios_that_run(tmp_path):
     assert ipchain("findings", "--table", "table", cwd=tmp_path).code == 0
     assert ipchain("findings", "--table", "table", "--lang", "zh", cwd=tmp_path).code == 0

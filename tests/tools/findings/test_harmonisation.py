@@ -20,7 +20,7 @@ def index_cells(table, language="en"):
     return {cell.name: cell for row in localize_table(table, language).rows for cell in row.cells if cell}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_cells_have_the_amendment_that_their_law_calls_for():
     labels = {name: cell.label.rstrip("*") for name, cell in index_cells(compute_shipped_table()).items()}
 
@@ -32,7 +32,7 @@ def test_cells_have_the_amendment_that_their_law_calls_for():
     assert {"em-patent-assign", "ep-trade-mark-assign", "ib-trade-mark-assign"}.isdisjoint(labels)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_cell_cites_todays_rule_and_shows_what_each_amendment_changes():
     cell = index_cells(compute_shipped_table())["us-trade-mark-assign"]
 
@@ -48,7 +48,7 @@ def test_a_cell_cites_todays_rule_and_shows_what_each_amendment_changes():
     assert cell.trials[3].outcome == wording("harmonisation.outcome-prevails-yes")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_licence_that_prevails_cites_the_rule_by_which_the_secret_assignment_yields():
     cell = index_cells(compute_shipped_table())["in-trade-mark-license"]
 

@@ -5,7 +5,7 @@ from msgspec.structs import replace
 
 from tests.campaigns.harmonisation_cells import find_faults, keep_assumptions, list_cells, read_assumptions
 
-pytestmark = pytest.mark.broad
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")
@@ -13,6 +13,7 @@ def cells():
     return {cell.name: cell for cell in list_cells(["JP", "US", "AU", "EP"])}
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     "name", ["jp-patent-license", "us-trade-mark-assign", "au-trade-mark-license", "ep-patent-license"]
 )

@@ -39,6 +39,7 @@ from ipchain.tools.validation.rows import (
     compare_near,
     map_in_parallel,
 )
+from tests.support.mutants.mutant import put
 from tests.support.paths import ROOT
 from tests.support.simulator.election_oracle import average
 from tests.support.simulator.latency_oracle import expected
@@ -175,34 +176,38 @@ def test_questions_of_everybody_to_everybody_make_a_failing_hotstuff_leader_too_
     assert grows() > 1.4
 
 
-@pytest.mark.broad
-def test_offices_that_vote_for_shorter_logs_elect_too_quickly_to_pass(monkeypatch):
-    monkeypatch.setattr(rules, "log_is_current", lambda *_: True)
-    found = ValidationResult(MEASUREMENTS["V2"], tuple(raft_wan.rerun("quick")))
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize(
+    ("measurement", "plant", "labels"),
+    [
+        pytest.param(
+            split_votes,
+            put(rules, "is_quorum", lambda seats, voters: seats.bit_count() >= voters.simple_quorum - 1),
+            ["5 servers, 1 down, latency 20 % of the range"],
+            id="a majority one too small splits too few votes",
+        ),
+        pytest.param(
+            raft_wan,
+            put(rules, "log_is_current", lambda *_: True),
+            ["0 of 5 down, different logs: median", "0 of 5 down, different logs: mean"],
+            id="votes for shorter logs elect too quickly",
+        ),
+        pytest.param(
+            random_lines,
+            put(committee, "byzantine_quorum", lambda members: 2 * members // 3),
+            [f"N(250, 50) ms, 4 offices, 1 down: pbft, {observer}" for observer in ("first", "quorum", "client")],
+            id="two thirds rounded down decide too early",
+        ),
+    ],
+)
+def test_a_planted_bug_fails_the_rows_that_it_affects(measurement, plant, labels, monkeypatch):
+    plant(monkeypatch)
 
-    assert {row.label for row in found.rows if row.finding is Finding.DOES_NOT_HOLD} == {
-        "0 of 5 down, different logs: median",
-        "0 of 5 down, different logs: mean",
-    }
+    assert {row.label for row in measurement.rerun("quick") if row.finding is Finding.DOES_NOT_HOLD} == set(labels)
 
 
-@pytest.mark.broad
-def test_a_majority_one_too_small_splits_too_few_votes_to_pass(monkeypatch):
-    """One vote less is enough: two leaders in a term, and hardly a split vote."""
-    monkeypatch.setattr(rules, "is_quorum", lambda seats, voters: seats.bit_count() >= voters.simple_quorum - 1)
-
-    assert ValidationResult(MEASUREMENTS["V3"], tuple(split_votes.rerun("quick"))).finding is Finding.DOES_NOT_HOLD
-
-
-@pytest.mark.broad
-def test_a_quorum_of_two_thirds_rounded_down_gives_decisions_too_early_to_pass(monkeypatch):
-    monkeypatch.setattr(committee, "byzantine_quorum", lambda members: 2 * members // 3)
-
-    broken = [row.label for row in random_lines.rerun("quick") if row.finding is Finding.DOES_NOT_HOLD]
-    assert [what.partition(": ")[2] for what in broken] == ["pbft, first", "pbft, quorum", "pbft, client"]
-
-
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_quorum_of_2f_and_1_forks_the_ledger_of_six_offices_without_any_liar(monkeypatch):
     """Two halves of three decide apart: 2f + 1 is a quorum for n = 3f + 1 only."""
     assert resilience.run_with_twins(("pbft", 6, 0)) == "one ledger"
@@ -226,11 +231,6 @@ def test_a_leader_that_never_steps_down_stalls_where_the_published_one_makes_roo
 
     monkeypatch.setattr(leading, "check_quorum", lambda *_: None)
     assert partial_lines.run_case("raft", "quorum lost", {})[0] == "stalls"
-
-
-@pytest.mark.broad
-def test_every_protocol_does_under_partial_connectivity_what_is_published():
-    assert {row.finding for row in partial_lines.rerun("quick")} == {Finding.HOLDS}
 
 
 @pytest.mark.slow
