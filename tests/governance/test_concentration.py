@@ -42,7 +42,7 @@ def test_the_four_distributions_worked_out_by_hand(x, half, third, inequality, i
     assert max_share(x) == F(max(x), sum(x))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @given(amounts)
 def test_gini_is_the_mean_difference_over_twice_the_mean(x):
     differences = sum(abs(a - b) for a in x for b in x)

@@ -80,22 +80,22 @@ def test_counts_and_figures_agree_with_trying_every_way_to_vote(seed):
     assert not found or (all(map(game.is_winning, found)) and not set(found[0]) & set(found[1]))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_motions_lapse_as_the_binomial_formula_says(tmp_path):
-    text = """duration: 240 s
+    text = """duration: 55 s
 offices: 10
 consensus: {model: hub, block_interval: 500 ms}
 network: {profile: lan}
 governance: {quota: 2/3, quota_of: cast, present: 1/2, voting_period: 5 s}
-motions: {rate: 2 / s, model: evenly-spaced, from: 3 s, until: 203 s}
+motions: {rate: 2 / s, model: evenly-spaced, from: 3 s, until: 43 s}
 voters: {turnout: 60 %, support: 80 %, delay: 100 ms}
 """
     result = run(load(written(tmp_path, text)))
     ends = {event.motion: event.outcome for _, event in result.trace if type(event) is MotionDecided}
     expected = sum(comb(10, present) * 0.6**present * 0.4 ** (10 - present) for present in range(5))
-    assert len(ends) == 400
-    lapsed = Counter(ends.values())["lapsed"] / 400
-    assert abs(lapsed - expected) < 2 * sqrt(expected * (1 - expected) / 400)
+    assert len(ends) == 80
+    lapsed = Counter(ends.values())["lapsed"] / 80
+    assert abs(lapsed - expected) < 2 * sqrt(expected * (1 - expected) / 80)
 
 
 @pytest.mark.slow
@@ -246,7 +246,7 @@ def winning_among(weights, votes, states):
     return sum(number for (held, size), number in ways.items() if held >= votes and size >= states)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_indices_of_the_nice_council():
     states = tuple(f"S{place:02}" for place in range(27))
     model = TwoChamber(

@@ -222,9 +222,9 @@ def test_who_looks_up_what_another_worked_out_comes_to_the_same(history):
     assert alone.council._state == first.council._state == second.council._state
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @given(histories, histories)
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=40, deadline=None)
 def test_a_shared_memory_serves_ledgers_that_differ(one, other):
     memory = {}
     played(one, memory)

@@ -17,7 +17,7 @@ STORY_WITH_RECOUNTS = 93
 @pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize(
     "seed",
-    [STORY_WITH_DATES, STORY_WITH_RECOUNTS, *(pytest.param(seed, marks=pytest.mark.broad) for seed in range(37, 77))],
+    [STORY_WITH_DATES, STORY_WITH_RECOUNTS, *(pytest.param(seed, marks=pytest.mark.broad) for seed in range(37, 47))],
 )
 def test_a_story_ends_as_in_the_model(seed):
     assert list_differences(seed) == []

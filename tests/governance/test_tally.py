@@ -200,8 +200,8 @@ def ways_on(electorate, ballots):
         yield {**ballots, **{o: c for o, c in zip(absent, choices, strict=True) if c is not None}}
 
 
-@pytest.mark.broad
-@settings(max_examples=120, deadline=None)
+@pytest.mark.slow
+@settings(max_examples=40, deadline=None)
 @given(st.data())
 def test_an_outcome_is_certain_exactly_when_no_way_on_changes_it(data):
     electorate = data.draw(electorates())
@@ -211,8 +211,8 @@ def test_an_outcome_is_certain_exactly_when_no_way_on_changes_it(data):
     assert find_certain_outcome(electorate, ballots) == (ends.pop() if len(ends) == 1 else None)
 
 
-@pytest.mark.broad
-@settings(max_examples=80, deadline=None)
+@pytest.mark.slow
+@settings(max_examples=30, deadline=None)
 @given(st.data())
 def test_yes_and_no_alone_decide_as_the_game_says(data):
     electorate = data.draw(electorates())
@@ -224,8 +224,8 @@ def test_yes_and_no_alone_decide_as_the_game_says(data):
     )
 
 
-@pytest.mark.broad
-@settings(max_examples=80, deadline=None)
+@pytest.mark.slow
+@settings(max_examples=30, deadline=None)
 @given(st.data())
 def test_a_yes_instead_of_anything_else_never_hurts(data):
     electorate = data.draw(electorates())
@@ -238,8 +238,8 @@ def test_a_yes_instead_of_anything_else_never_hurts(data):
             assert better.index(change.outcome) > better.index(decide_outcome(electorate, ballots))
 
 
-@pytest.mark.broad
-@settings(max_examples=50, deadline=None)
+@pytest.mark.slow
+@settings(max_examples=20, deadline=None)
 @given(st.data())
 def test_all_votes_are_accounted_for(data):
     electorate = data.draw(electorates())

@@ -203,15 +203,16 @@ def test_no_honest_extract_of_a_random_scenario_is_refused(seed):
         assert (counts.total() > 0, refused) == (True, [])
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("seed", [49, *(pytest.param(seed, marks=pytest.mark.broad) for seed in range(50, 63))])
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
+@pytest.mark.parametrize("seed", range(49, 54))
 def test_no_office_issues_a_refused_certificate_of_a_division(seed):
     for scenario in draw_divided_scenarios(seed):
         counts, refused = check_extracts(scenario)
         assert (counts["assign"] > 0, refused) == (True, [])
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_issuer_that_names_no_other_division_is_found(monkeypatch):
     monkeypatch.setattr(certifier, "find_other_division", lambda *_: "")
 
@@ -308,7 +309,7 @@ def test_the_example_runs_without_ipchain_and_exits_like_it(name, tmp_path):
     assert done.returncode == main(["verify", str(paths[0]), "--keys", str(paths[1])])
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_verifiers_agree_on_damaged_copies():
     answers, wrong = compare(600)
 
@@ -316,7 +317,7 @@ def test_the_verifiers_agree_on_damaged_copies():
     assert len({answer for damage, answer in answers if damage.startswith("signed_by")}) >= 12, "every check is reached"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_verifiers_agree_on_damaged_copies_across_divisions():
     answers, wrong = compare(300, prefix=DIVISION_CASES)
 

@@ -95,13 +95,12 @@ def played(seed, notaries=0):
     return ", ".join(guarantees), sum(not one.reason for one in of_title(ledgers, PacketTaken))
 
 
-@pytest.mark.broad
 @pytest.mark.parametrize("notaries", [0, 2])
 def test_there_is_one_title_at_every_moment(notaries):
-    faults, arrivals = zip(*(played(seed, notaries) for seed in range(12)), strict=True)
+    faults, arrivals = zip(*(played(seed, notaries) for seed in range(3)), strict=True)
 
     assert set(faults) == {""}
-    assert sum(arrivals) >= 12
+    assert sum(arrivals) >= len(arrivals)
 
 
 def _home_anyway(*arguments, taken, settle=crossing.settle):

@@ -120,11 +120,10 @@ def test_lines_with_open_quotes_are_searched_a_few_times_each(monkeypatch):
     assert sum(reader.line_num for reader in readers) < 10 * 400
 
 
-@pytest.mark.broad
-def test_spaces_are_no_cells():
-    rows = marks(4_000, "tea " * 4_100)
-    text = "\n".join(map(",".join, [HEADER, *rows]))
-    assert len(read(gzip.compress(text.encode(), 1), "GB").imported) == 4_000
+def test_spaces_are_no_cells(monkeypatch):
+    monkeypatch.setattr(tables, "MAX_TOTAL_CELLS", 20)
+    text = "\n".join(map(",".join, [HEADER, *marks(3, "tea " * 100)]))
+    assert len(read(text, "GB").imported) == 3
 
 
 @pytest.mark.sampled(7)

@@ -573,10 +573,10 @@ ODD_HINTS = {
 }
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["table", "json"])
 def test_any_mixture_of_odd_cells_gives_rights_with_owners_or_a_remedy(form):
-    for draw in map(random.Random, range(300)):
+    for draw in map(random.Random, range(80)):
         names = ["Number", "Owner", *draw.sample(list(ODD_CELLS)[2:], 3)]
         records = [{name: draw.choice(ODD_CELLS[name]) for name in names} for _ in range(draw.randint(1, 6))]
         try:

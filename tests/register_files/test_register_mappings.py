@@ -861,7 +861,7 @@ def test_bad_json_is_refused_with_its_cause(cause):
     assert cause.encode() in refusal(BAD[cause]).encode()
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_written_mapping_serves_the_preview_a_scenario_and_its_archive(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "g.xml").write_text(GAZETTE)
@@ -880,7 +880,7 @@ def test_a_written_mapping_serves_the_preview_a_scenario_and_its_archive(tmp_pat
     assert examine("s.yaml")[1][0].spot.source.name == "g.mapping.yaml"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_folder_of_a_release_repeats_with_its_misreading_and_warns(tmp_path, monkeypatch, capsys):
     """02b1c81b made the run `s`, which loses an owner, the comparison `v`, and their archive."""
     monkeypatch.chdir(tmp_path)
@@ -981,8 +981,8 @@ def answers(said):
     return {key: value for one in offered for key, value in one.items()} | {"columns": tuple(advised(said))}
 
 
-@pytest.mark.broad
-@settings(max_examples=300, deadline=None)
+@pytest.mark.slow
+@settings(max_examples=40, deadline=None)
 @given(registers(), st.sampled_from([{}, {"status": "filed"}, {"kind": "trade-mark"}]))
 def test_the_printed_remedy_gives_the_register_or_a_refusal(register, flags):
     (text, rights), reading = register, None

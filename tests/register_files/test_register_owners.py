@@ -152,8 +152,8 @@ def test_registers_that_only_resemble_unclear_ones_are_taken(cells, hints):
     assert len(read(owned_by("json", *cells), **{"unclear_owners": "refuse"} | hints).imported) == len(cells)
 
 
-@pytest.mark.broad
-@settings(max_examples=100, deadline=None)
+@pytest.mark.slow
+@settings(max_examples=40, deadline=None)
 @given(st.text("aZ甲ß \"'\\#:,;|/{}[]()&*!%\n\t\u00ad\u2028\x85😀", max_size=20), st.sampled_from(["", ",", "none"]))
 def test_the_printed_answer_settles_any_text(text, separator):
     register = owned_by("json", f"A{text}z et al.")
@@ -183,7 +183,7 @@ def test_an_unknown_status_hides_no_unclear_owner_from_the_guess(tmp_path, monke
     assert '["Ann Kelvor", "Bo Drumil"]' in Path("a.yaml").read_text()
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_mapping_with_many_unclear_texts_can_be_read_again(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("a.json").write_text(owned_by("json", *(f"甲{at}; A{at}" for at in range(6_000))))

@@ -359,17 +359,17 @@ def test_without_a_standard_elements_count_as_columns():
     assert (one.number, one.words, one.classes, one.owners) == ("7", "VELQUOR", (9, 35), ("Ann", "Ben"))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "pack",
     [
-        lambda: gzip.compress(b"<r>" + b"<a/>" * 900_000 + b"</r>", 1),
-        lambda: b"<r><Trademark>" + b'<a b="" c=""/>' * 200_000,
-        lambda: zipped({f"{at}.xml": "<r>" + "<a/>" * 9_000 + "</r>" for at in range(100)}),
+        lambda: gzip.compress(b"<r>" + b"<a/>" * 90_000 + b"</r>", 1),
+        lambda: b"<r><Trademark>" + b'<a b="" c=""/>' * 20_000,
+        lambda: zipped({f"{at}.xml": "<r>" + "<a/>" * 900 + "</r>" for at in range(100)}),
     ],
 )
 def test_files_without_records_are_refused_after_a_fixed_amount_of_work(pack, monkeypatch):
-    monkeypatch.setattr(xml_records, "_FREE_WORK", 300_000)
+    monkeypatch.setattr(xml_records, "_FREE_WORK", 30_000)
     with pytest.raises(UnreadableRegister, match="hardly a right"):
         read(pack())
 

@@ -428,7 +428,7 @@ def test_a_number_that_stands_twice_is_refused_where_the_tables_do_not_show_whic
     assert [one.words for one in in_order.imported] == ["Y"]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_damaged_tables_give_a_reading_or_a_cause_and_never_an_error_of_ours():
     chance = random.Random(1)
     pieces = [*(bytes([byte]) for byte in b'",;|\t\r\n\0 0-/\xff'), "²٣".encode(), b"9" * 5000]

@@ -232,7 +232,7 @@ def test_the_texts_of_a_workbook_have_a_limit(monkeypatch):
         read(workbook(SHEET))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_damaged_sheets_never_give_an_error_of_ours():
     chance = random.Random(1)
     refused = 0
@@ -274,7 +274,7 @@ for spare_mb in (*range(1, 13), 200):
 """
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @needs_linux("a limit on the address space")
 def test_a_lack_of_memory_is_noticed_before_the_library_aborts(tmp_path):
     (tmp_path / "book").write_bytes(workbook(rows(HEADER, *((at, "Aurora", "filed", 1, 2) for at in range(1, 10_000)))))

@@ -114,7 +114,7 @@ def test_the_names_in_an_archive_lead_nowhere(tmp_path, monkeypatch):
     assert [path.name for path in tmp_path.rglob("*")] == ["inner"]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_damaged_documents_and_archives_never_give_an_error_of_ours():
     chance = random.Random(1)
     refused = 0

@@ -5,6 +5,7 @@ Agreement Art. 15 to 17, and Rules 21 and 22. Each story has a right of its own,
 """
 
 from collections import defaultdict
+from itertools import batched
 from typing import NamedTuple
 
 import pytest
@@ -174,13 +175,18 @@ def run_stories(route, origin, offices):
     return differences
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("route", STORIES)
-def test_an_act_at_wipo_reaches_every_designated_office(route):
-    members = sorted(set(list_offices_with_file()) - OUTSIDE[route])
-    for start in range(0, len(members), 5):  # the cost of a run grows with the square of its offices
-        offices = members[start : start + 5]
-        assert run_stories(route, "CH" if "GB" in offices else "GB", offices) == []
+def list_groups_of_members():
+    """The cost of a run grows with the square of its offices. CI runs the first group of each route."""
+    for route in STORIES:
+        members = sorted(set(list_offices_with_file()) - OUTSIDE[route])
+        for index, offices in enumerate(batched(members, 5, strict=False)):
+            yield pytest.param(route, offices, id="-".join((route, *offices)), marks=pytest.mark.broad if index else ())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("route", "offices"), list(list_groups_of_members()))
+def test_an_act_at_wipo_reaches_every_designated_office(route, offices):
+    assert run_stories(route, "CH" if "GB" in offices else "GB", offices) == []
 
 
 def test_every_act_on_a_registration_has_a_story():

@@ -17,12 +17,12 @@ def find_first_failure(seeds):
     return next((failure for seed in seeds for failure in check_story(seed)[0]), "")
 
 
-@pytest.mark.broad
-def test_known_values_change_nothing_and_random_assumptions_raise_no_alarm():
-    assert find_first_failure((3, 21, 24, 33, 171, 390)) == ""
+@pytest.mark.sampled_in_ci(7)
+@pytest.mark.parametrize("seed", [3, 21, 24, 33, 171, 390])
+def test_known_values_change_nothing_and_random_assumptions_raise_no_alarm(seed):
+    assert find_first_failure([seed]) == ""
 
 
-@pytest.mark.broad
 def test_an_assumption_that_loses_another_fact_is_found(monkeypatch):
     monkeypatch.setattr(assumed_law, "_merge_facts", drop_facts(assumed_law._merge_facts, ".protection.grace"))
     assumed_law.build_assumed_profile.cache_clear()

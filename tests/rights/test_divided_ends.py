@@ -117,7 +117,7 @@ def test_a_surrender_of_two_divisions_at_wipo_needs_no_part_there():
     )
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("further_step", "is_named"), [("", True), (step("renew", "GB", right="nova/2"), False)])
 def test_the_answer_names_the_division_that_a_renewal_leaves_out(further_step, is_named, tmp_path, capsys, monkeypatch):
     steps = (*sell_and_buy_back("part_of: [25]", ["GB"]), "jump: 94 months", step("renew", "GB"), further_step)

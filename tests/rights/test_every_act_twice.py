@@ -645,7 +645,8 @@ def test_an_act_is_done_twice_and_again_after_its_reversal(name):
     assert verbs[name.partition(":")[0]] >= 3
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(13)
 @pytest.mark.parametrize("name", [name for name in STORIES if name not in {"register", *REQUESTS_WITHOUT_STEP}])
 def test_a_whole_run_has_the_same_outcomes_and_breaks_no_invariant(name):
     rows = parse_rows(STORIES[name])

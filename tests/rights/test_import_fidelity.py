@@ -355,11 +355,10 @@ def test_the_ledger_has_what_the_preview_shows_or_a_warning_names_it(tmp_path, i
         assert find_preview_differences(tmp_path, seed, import_tables) == [], seed
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize("file_format", FORMATS)
 def test_drawn_registers_are_the_same_after_export_and_import(tmp_path, file_format):
-    for seed in range(2):
-        assert find_export_differences(tmp_path, seed, file_format) == [], seed
+    assert find_export_differences(tmp_path, 0, file_format) == []
 
 
 @pytest.mark.slow

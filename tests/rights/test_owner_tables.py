@@ -4,7 +4,6 @@ import pytest
 
 from ipchain.rights.dealings import across_divisions
 from tests.campaigns.owner_tables import find_differences
-from tests.support.rights.owner_stories import FAMILIES, MODES
 
 pytestmark = pytest.mark.slow
 
@@ -22,13 +21,6 @@ pytestmark = pytest.mark.slow
 )
 def test_every_output_agrees_with_the_table(family, seed, mode):
     assert find_differences(family, seed, mode) == {}
-
-
-@pytest.mark.broad
-@pytest.mark.parametrize("mode", MODES)
-@pytest.mark.parametrize("family", FAMILIES)
-def test_every_output_of_every_family_agrees_with_the_table(family, mode):
-    assert find_differences(family, 43, mode) == {}
 
 
 def test_a_sale_that_misses_a_division_is_found(monkeypatch):

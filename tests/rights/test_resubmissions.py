@@ -10,7 +10,6 @@ from tests.support.mutants.contract_mutants import DOUBLE_PAYMENT, DOUBLE_ROYALT
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.broad
 def test_resubmissions_change_no_share_debt_or_end():
     counts = Counter()
     assert [failure for seed in range(1, 11) for failure in check_seed(seed, counts)] == []
@@ -28,7 +27,6 @@ def test_the_twins_differ_under_a_planted_double_effect(mutant, subject, monkeyp
     assert any(failure.startswith(f"{subject} differ") for failure in failures)
 
 
-@pytest.mark.broad
 @pytest.mark.parametrize(
     "seed", [70017, 70128], ids=["sale recorded by a split", "ended licence and an older division"]
 )

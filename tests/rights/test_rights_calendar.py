@@ -39,14 +39,14 @@ def test_a_term_beyond_the_calendar_ends_with_the_calendar():
     assert add_term(LAST_DAY, Term()) == LAST_DAY
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @given(st.dates(), st.integers(0, 1000), st.integers(0, 12_000), st.integers(0, 400_000))
 def test_no_term_that_an_entry_may_state_raises(day, years, months, days):
     assert is_term(years, months, days)
     assert add_term(day, Term(years, months, days)) >= day
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @given(st.dates(max_value=date(9000, 1, 1)), st.integers(0, 10_000))
 def test_days_alone_are_counted_one_by_one(day, days):
     assert add_term(day, Term(days=days)) == day + timedelta(days=days)

@@ -323,7 +323,7 @@ def test_a_surrender_waits_for_a_revocation_and_takes_what_that_leaves():
     holds([*story, decided("x", "no")], ["at_end: {right: m, status: surrendered}"], facts)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_invalidity_may_wait_for_the_time_of_opposition_and_outlive_the_right():
     facts = {"challenges.invalidity.after_opposition": "yes", "challenges.invalidity.counts_from": "start"}
     story = [

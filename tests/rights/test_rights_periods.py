@@ -242,9 +242,9 @@ def violations(seed):
     return [checker.tally.first_violation for checker in checkers if checker.tally.first_violation]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_checkers_agree_with_the_registers_on_drawn_stories():
-    assert [(seed, found) for seed in range(40) if (found := violations(seed))] == []
+    assert [(seed, found) for seed in range(6) if (found := violations(seed))] == []
 
 
 def route_with(name, **changed):

@@ -47,7 +47,7 @@ def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypa
         assert packed.list_effects(office, harness.today) == plain.list_effects(office, harness.today)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_drawn_entries_reach_every_verb_both_ways():
     seen = {}
     for seed in SEEDS:
@@ -68,12 +68,12 @@ def caught_within(seeds=range(40)):
 
 
 class TestPlantedFaultsAreSeen:
-    @pytest.mark.broad
+    @pytest.mark.slow
     def test_a_register_that_forgets_what_collides(self, monkeypatch):
         monkeypatch.setattr(dealing, "find_conflicting_licences", lambda *_: ())
         assert isinstance(caught_within(), AssertionError)
 
-    @pytest.mark.broad
+    @pytest.mark.slow
     def test_sub_licences_without_bounds(self, monkeypatch):
         monkeypatch.setattr(dealing, "lies_within", lambda *_: True)
         assert isinstance(caught_within(range(60, 80)), AssertionError)

@@ -59,7 +59,7 @@ PARTIES = st.sampled_from(["aurora", "borealis", "carpathia", "daintree"])
 SHARES = st.fractions(min_value=Fraction(1, 60), max_value=1, max_denominator=60)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @given(st.lists(st.tuples(PARTIES, PARTIES, SHARES), max_size=30))
 def test_no_sequence_of_sales_loses_or_doubles_a_share(sales):
     """The sum stays one, and each version of each token is spent once."""

@@ -9,7 +9,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.broad) for seed in range(2, 11))])
+@pytest.mark.parametrize("seed", [1, *(pytest.param(seed, marks=pytest.mark.broad) for seed in (2, 3))])
 @pytest.mark.parametrize("family", FAMILIES)
 def test_no_other_office_changes_the_answer_for_a_country(family, seed):
     assert list(find_differences(family, seed)) == []

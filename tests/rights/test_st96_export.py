@@ -32,7 +32,7 @@ def trip(harness):
     )
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_drawn_registers_come_back_equal_but_for_what_is_listed():
     met = Counter()
     for seed in range(25):
@@ -207,7 +207,7 @@ def test_the_command_writes_what_python_writes(exported, tmp_path, capsys):
     assert [(row["office"], row["sort"], row["holder"]) for row in interests] == [("DE", "pledge", "Bank")]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.usefixtures("exported")
 def test_priorities_pledges_and_basic_marks_count_in_the_next_scenario(tmp_path):
     more = """\

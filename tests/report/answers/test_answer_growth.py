@@ -51,7 +51,8 @@ def lines_run(later, rights):
     return count
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("later", LATER.values(), ids=LATER)
 def test_each_further_right_adds_as_much_work_as_the_one_before(later):
     few, more, most = (lines_run(later, rights) for rights in (10, 20, 30))

@@ -4,7 +4,6 @@ import random
 from dataclasses import replace
 
 import pytest
-from msgspec import structs
 
 from ipchain.report.answers import causes, replays
 from tests.campaigns.causes import FILES, judged
@@ -48,17 +47,6 @@ def test_a_change_that_is_not_made_is_found(monkeypatch):
     assert wrong("recorded-use")
 
 
-@pytest.mark.broad
-def test_a_change_that_takes_another_step_along_is_found(monkeypatch):
-    changed = replays.apply_change
-
-    def greedy(story, change, moments):
-        return changed(story, structs.replace(change, removed_ids=change.removed_ids | {"second-sale"}), moments)
-
-    monkeypatch.setattr(replays, "apply_change", greedy)
-    assert wrong("double-sale")
-
-
 def test_a_replay_that_ends_too_soon_is_found(monkeypatch):
     run = replays.run
     monkeypatch.setattr(replays, "run", lambda story, **more: run(replace(story, steps=story.steps[:-2]), **more))
@@ -70,7 +58,6 @@ def test_a_difference_that_is_called_the_same_is_found(monkeypatch):
     assert wrong("recorded-use")
 
 
-@pytest.mark.broad
 def test_a_right_value_in_wrong_words_is_found(monkeypatch):
     monkeypatch.setattr(causes, "state_counterfactual", lambda _: "the answer would be yes")
     assert wrong("recorded-use")

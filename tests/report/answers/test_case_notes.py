@@ -198,7 +198,7 @@ def test_a_case_note_fits_80_columns_and_keeps_other_rights_for_verbose(double_s
     assert "saw" in render(format_facts(printable, verbose=1))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_court_order_has_a_ground_everywhere_and_a_rerun_names_only_what_changes():
     facts = RunFacts(run_shipped("court-order"))
     (answered,) = build_answer(facts).questions

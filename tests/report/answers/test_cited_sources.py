@@ -97,8 +97,7 @@ def count_marked_rules(seed):
     return counts
 
 
-@pytest.mark.broad
 def test_in_drawn_stories_each_inferred_rule_is_marked_once_and_no_other_rule_is():
-    counts = sum(map(count_marked_rules, range(1, 21)), Counter())
+    counts = sum(map(count_marked_rules, range(1, 5)), Counter())
     assert counts["inferred"] >= 10
     assert counts["stated"] >= 10

@@ -128,7 +128,6 @@ def test_a_restored_priority_is_explained_by_its_restoration():
     assert not any(pattern("clauses.priority").search(ground) for ground in grounds)
 
 
-@pytest.mark.broad
 def test_a_patent_is_not_explained_by_trade_mark_law():
     result = ipchain.run("double-sale")
     assert "35 U.S.C. § 261" in result.answer.law.en

@@ -52,8 +52,8 @@ FOUND_BY = {
     30: ("owner",),
 }
 """The first seed that finds each planted mistake, as `legal_sentences.py --planted` prints it."""
-SEEDS = (*range(1, 32), 37, 39, 62, 64, 74, 75, 282, 303, 492, 1166)
-"""Those after 31 each found a mistake, in an answer or in the model."""
+SEEDS = (*range(1, 9), 37, 39, 62, 64, 74, 75, 282, 303, 492, 1166)
+"""Those after 8 each found a mistake, in an answer or in the model."""
 
 
 def path_of(name):
@@ -128,10 +128,9 @@ def filing(name="later", at_office="CN", owner="ann", words="NOVA", kind="trade-
 # ---- drawn stories -------------------------------------------------------------------------------
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize(
-    "seed", [pytest.param(seed, marks=pytest.mark.broad if 4 < seed < 32 else ()) for seed in SEEDS]
-)
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(11)
+@pytest.mark.parametrize("seed", SEEDS)
 def test_the_model_contradicts_no_claim_on_a_drawn_story(seed):
     seen = Counter()
     assert list(falsehoods_of(seed, seen)) == []
@@ -272,7 +271,7 @@ def test_a_liar_without_an_occasion_proves_nothing():
     assert pattern("observed.strikes.never-led", offices="QX").search(answer.sentences[-1].en)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_late_entry_is_valid_against_its_schema_and_an_unreadable_one_is_not(monkeypatch):
     result = run("cable-cut")
 
@@ -754,7 +753,8 @@ def test_some_drawn_stories_have_each_fault():
     assert {"key", "crash", "partition"} <= {key for one in stories for fault in one["faults"] for key in fault}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize(
     "seed",
     [

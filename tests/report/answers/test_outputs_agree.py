@@ -86,7 +86,7 @@ def test_the_outputs_of_a_drawn_story_agree():
     assert find_contradictions(played(draw_dealing_story(17)), Counter()) == []
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_outputs_of_drawn_stories_agree_and_all_are_compared():
     comparisons = Counter()
     for seed in range(1, 61):
@@ -120,7 +120,7 @@ def test_a_sold_designation_falls_with_its_basic_mark_in_every_output():
         assert in_force.search(ipchain.run(SOLD_DESIGNATION).answer.questions[0].answer.en)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_line_of_a_recognised_licence_says_since_when_it_is_effective():
     result = ipchain.run("two-registers", keep_messages=False)
     lines = {line.step: line.became.en for line in result.answer.steps}

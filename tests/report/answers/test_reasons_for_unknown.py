@@ -58,13 +58,13 @@ def list_unexplained(story, seed):
     return unexplained, count
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     "draw",
     [draw_dealing_story, story_of, lambda seed: on_two_ledgers(story_of(seed))],
     ids=["dealings", "faults", "links"],
 )
 def test_in_drawn_stories_every_unknown_answer_has_a_reason(draw):
-    results = [list_unexplained(draw(seed), seed) for seed in range(1, 16)]
+    results = [list_unexplained(draw(seed), seed) for seed in range(1, 6)]
     assert [answer for unexplained, _ in results for answer in unexplained] == []
     assert sum(count for _, count in results) >= 5

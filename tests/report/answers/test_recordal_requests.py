@@ -88,7 +88,8 @@ def test_the_explanation_has_one_line_for_each_written_step_and_calls_the_times_
     assert not any("after sale" in line or ADDED_ID.search(line) for line in lines)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("mode", "requested_on", "entered_on", "sender"),
     [("forwarded", 3, 17, "caption.forwarded-by"), ("each-office", 1, 15, "caption.on-own-request")],
@@ -121,7 +122,7 @@ def test_no_office_refuses_a_request_that_it_never_received(mode, outcome):
     assert not pattern("timeline.never-due", count=2).search(list_rows(mode)[-1].text.en)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_shortened_timeline_loses_the_added_steps_first():
     timeline = reading_of(run())[0].timeline
     others = tuple(row for row in timeline.rows if row.kind != "recordal")
@@ -183,7 +184,7 @@ def test_the_page_tells_the_day_of_a_request_and_what_was_not_forwarded():
     assert "1 was refused" in page
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_workbench_shows_the_measures_of_interoperability():
     _, facts = reading_of(run())
     tiles = [tile for tile in build_measure_tiles(facts) if tile.topic == "interoperability"]

@@ -97,7 +97,7 @@ def test_each_kind_of_refusal_is_judged_again_by_separate_registers(steps, more,
     assert read_facts(*steps, more=more).law.steps_refused_by_design == refused
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_request_that_is_still_being_forwarded_bars_a_rival_only_by_design():
     rival = RIVAL.replace("2028-03-05", "2028-03-18")
 
@@ -137,7 +137,7 @@ def test_a_cross_checked_refusal_does_not_claim_that_the_own_register_shows_anot
     assert pattern("registers.refused-by-cross-checked").search(list_notes(result))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_refusal_by_design_is_remarked_on_without_a_question_and_not_before_its_day():
     answer = run(SALE, RIVAL, ask="{owner: {right: nova, as_of: 2028-03-02}}").answer
 
@@ -173,7 +173,7 @@ def test_the_report_names_the_owner_at_each_office():
     assert pattern("registers.owners-at", owners="Cedar", offices="EUIPO").search(result.report().html)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_chart_follows_the_register_of_each_office():
     tracks = TrackBuilder(read_facts(SALE, RIVAL, more=SEPARATE)).trace_owner("nova").tracks
     owners = {office: [change.owners[0][0] for change in track][-1] for office, track in tracks.items()}
@@ -189,7 +189,7 @@ def test_a_sale_that_its_written_office_refused_counts_where_it_was_recorded():
     assert list_cells(result, "record", 1) == {"GB": "refused", "EM": "yes", "CN": "yes"}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_resale_of_an_unrecorded_buyer_is_the_ground_for_the_owner():
     result = run(SALE, RESALE, more=SEPARATE)
 
@@ -197,7 +197,7 @@ def test_the_resale_of_an_unrecorded_buyer_is_the_ground_for_the_owner():
     assert pattern("case-note.ground-passed-unrecorded").search(list_cells(result, "ground")["EM"])
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_rivals_are_ranked_although_each_was_requested_by_several_steps():
     first_at_china = RIVAL.replace("id: act", "id: first").replace("03-05", "03-04").replace("EM", "CN")
     late_sale = SALE.replace("id: sale", "id: late").replace("03-01", "03-09").replace("GB", "EM")
@@ -212,7 +212,7 @@ def test_rivals_are_ranked_although_each_was_requested_by_several_steps():
 # ---- assumptions ----------------------------------------------------------------------------------------
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_assumed_notice_is_a_main_ground_and_has_no_effect_under_separate_registers():
     shared = run(SALE, RIVAL, more=f"registers: cross-checked\n{NOTICE}")
     separate = run(SALE, RIVAL, more=f"{SEPARATE}\n{NOTICE}\nfaults: [{{at: 2028-01-03, for: 1 day, crash: CN}}]")
@@ -249,7 +249,8 @@ def test_a_certificate_is_outdated_only_by_the_issuers_own_register():
     assert (lines["early"], lines["late"]) == ("done", "doubt")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("office", "owner"), [("EM", "Cedar"), ("CN", "Alder")])
 def test_a_certificate_names_the_issuers_owner_and_verifies(tmp_path, office, owner):
     scenario = ipchain.load_text(write(SALE, RIVAL, more=SEPARATE), "registers")
@@ -287,7 +288,7 @@ def test_explain_states_the_mode_and_takes_a_repeated_assignment_for_one():
 # ---- grounds in the table of owners ---------------------------------------------------------------------------
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_sale_of_some_classes_takes_no_protection_and_explains_an_unknown_owner():
     result = run(SALE.replace("}}", ", part_of: [9]}}"), more=SEPARATE)
     (sale,) = (line for line in result.answer.steps if line.step == "sale")
@@ -296,7 +297,7 @@ def test_a_sale_of_some_classes_takes_no_protection_and_explains_an_unknown_owne
     assert pattern("case-note.ground-classes-unrecorded").search(list_cells(result, "ground")["EM"])
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_decision_or_a_correction_is_the_ground_only_in_its_own_register():
     correction = "{at: 2028-03-02, correct: {right: nova, at_office: EM, owner: Birch}}"
 
@@ -323,7 +324,7 @@ def test_a_decision_abroad_is_no_ground_for_the_applicant_who_never_lost_the_tit
     assert list_cells(run(*DECISION, *won_back), "ground")["CN"] == wording("case-note.ground-never-assigned")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_corrected_assignee_stays_as_entered_in_the_other_registers():
     correction = "{at: 2028-03-09, correct: {right: nova, at_office: GB, owner: Cedar}}"
     result = run(SALE, correction, more=EACH_OFFICE)
@@ -333,7 +334,7 @@ def test_a_corrected_assignee_stays_as_entered_in_the_other_registers():
     assert not any("Cedar" in ground and "China" in ground for ground in grounds)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_designation_counts_as_recorded_at_wipo_although_its_own_office_refused():
     filings = (MARK[0], MARK[1].replace("[EM, CN], route: direct", "[EM], route: madrid"))
     options = {"offices": "[GB, EM, IB]", "filings": filings, "ask": "{legal_effect: sale}"}
@@ -342,7 +343,7 @@ def test_a_designation_counts_as_recorded_at_wipo_although_its_own_office_refuse
     assert list_cells(result, "record")["EM"] == wording("case-note.recorded-at", office="WIPO")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_sale_at_wipo_is_not_recorded_for_the_basic_mark():
     filings = (MARK[0].replace("GB", "DE"), MARK[1].replace("GB", "DE").replace("[EM, CN], route: direct", "[EM, IB]"))
     result = run(SALE.replace("GB", "IB"), offices="[DE, EM, IB]", filings=filings, ask="{legal_effect: sale}")
@@ -353,7 +354,7 @@ def test_a_sale_at_wipo_is_not_recorded_for_the_basic_mark():
     }
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_certificate_leaves_out_the_new_name_of_another_registers_owner(tmp_path):
     renaming = "{at: 2028-03-09, record: {right: nova, at_office: EM, new_name: Alder Ltd}}"
     scenario = ipchain.load_text(write(SALE, renaming, more=SEPARATE), "registers")
@@ -362,7 +363,7 @@ def test_a_certificate_leaves_out_the_new_name_of_another_registers_owner(tmp_pa
     assert ipchain.verify(written.path, written.keys_path).verdict == "demonstration"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_ledgers_without_links_have_the_note_and_the_owners_by_office():
     ledgers = "ledgers: {west: {offices: [GB, EM, CN], consensus: hub}, east: {offices: [JP, KR], consensus: hub}}"
     text = write(SALE, RIVAL, more=ledgers, offices="[GB, EM, CN, JP, KR]").replace("consensus: hub\n", "")

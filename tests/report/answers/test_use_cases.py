@@ -51,7 +51,8 @@ def test_every_use_case_has_a_scenario_and_every_stream_a_use_case():
     assert {row.stream for row in rows()} == {"regulation", "governance", "standards", "use cases"}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(13)
 @pytest.mark.parametrize("row", ON_ONE_LEDGER, ids=lambda row: row.name)
 def test_an_answer_is_true_and_tells_what_a_run_under_hub_gives(row):
     result = played(row.name, *WITH_DATABASE.get(row.name, ()))
@@ -158,7 +159,7 @@ def test_a_split_names_the_act_that_is_lacking_and_who_judged_an_entry_otherwise
     assert not pattern("answer.line-every-ledger").search(lines["second-sale"])
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_central_database_follows_the_changes_of_the_command_line():
     def findings(*overrides):
         (asked,) = answer_to(played("asia-cut-off", *overrides), "central=JP").questions

@@ -9,7 +9,7 @@ from ipchain.simulator.comparisons.workers import WorkerPool
 from tests.support.wording.sentences import wording
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_disagreement_between_ledgers_is_not_named_as_an_owner():
     scenario = load("title-in-transit", overrides=("ask={owner: aurora-mark}",))
     comparison = compare(scenario, where=WorkerPool(jobs=1), seeds=(1,), reader=build_short_reply)

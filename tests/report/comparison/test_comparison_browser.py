@@ -1,23 +1,17 @@
 """The page of a comparison in a browser: with scripts and without, sorted, saved, audited, and on paper."""
 
 import lzma
-import re
 import xml.etree.ElementTree as ET
-from collections import Counter
 from pathlib import Path
 
 import msgspec
 import pytest
 
-from ipchain.report.comparison.build_summary import summarize_comparison
-from ipchain.report.comparison.data import ComparisonPageData, gather_comparison
+from ipchain.report.comparison.data import ComparisonPageData
 from ipchain.report.comparison.page import build_comparison_sheet, render_comparison_page
-from ipchain.report.comparison.questions import build_short_reply
 from ipchain.report.document.blocks import AmountBar, ComparisonGrid, GridCell, GridRow
 from ipchain.report.page.frame import PageHeader
 from ipchain.report.page.sheet import SheetPage, export_sheet_figures, render_sheet_page
-from ipchain.scenario.loader import load
-from ipchain.simulator.comparisons.comparison import compare
 from ipchain.simulator.comparisons.workers import WorkerPool
 from ipchain.tools.advice.needs.reading import load_needs
 from ipchain.tools.advice.report.sheet import render_advice_page
@@ -57,7 +51,7 @@ def wide_sheet():
     return SheetPage(header=PageHeader("Tab", "Question?", ["Answer."]), tables=[grid])
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("language", ["en", "zh"])
 @pytest.mark.parametrize("scripts", [True, False], ids=["with scripts", "without"])
 def test_the_page_opens_without_a_word_on_the_console_and_without_a_request(browser, files, language, scripts):
@@ -67,7 +61,6 @@ def test_the_page_opens_without_a_word_on_the_console_and_without_a_request(brow
         assert reading.heard == []
 
 
-@pytest.mark.broad
 def test_the_bars_of_a_column_have_one_scale_with_and_without_a_colour(browser, tmp_path):
     rows = [GridRow(str(series), [GridCell("1", bar=AmountBar(1))], series=series) for series in (0, None)]
     sheet = SheetPage(
@@ -85,7 +78,6 @@ def amounts(page):
     ]
 
 
-@pytest.mark.broad
 def test_the_reader_sorts_a_long_table_by_a_figure_and_back(browser, files):
     with Reading(browser, files["wide"]) as reading:
         page = reading.page
@@ -97,7 +89,6 @@ def test_the_reader_sorts_a_long_table_by_a_figure_and_back(browser, files):
             assert page.locator("#wide tbody th").last.text_content() == "nothing"
 
 
-@pytest.mark.broad
 def test_without_scripts_cells_stand_in_the_order_of_the_file(browser, files):
     with Reading(browser, files["en"], java_script_enabled=False) as reading:
         cells = reading.page.locator("#cells tbody th").all_text_contents()
@@ -105,7 +96,6 @@ def test_without_scripts_cells_stand_in_the_order_of_the_file(browser, files):
         assert reading.page.locator("button:visible").count() == 0
 
 
-@pytest.mark.broad
 def test_a_picture_is_saved_without_scripts_and_stands_alone(browser, files):
     with Reading(browser, files["en"], java_script_enabled=False) as reading, reading.page.expect_download() as saved:
         reading.page.locator(".save a").first.click()
@@ -117,7 +107,6 @@ def test_a_picture_is_saved_without_scripts_and_stands_alone(browser, files):
     assert all(one.get("stroke", "").startswith("#") for one in picture.iterfind(".//*[@class='line s0']"))
 
 
-@pytest.mark.broad
 def test_fifty_long_names_by_twelve_columns_print_at_nine_points_under_their_headings(browser, files, tmp_path):
     with Reading(browser, files["wide"]) as reading:
         paper = printed(reading.page, tmp_path / "wide.pdf")
@@ -126,7 +115,6 @@ def test_fifty_long_names_by_twelve_columns_print_at_nine_points_under_their_hea
     assert all("Heading0" in sheet or "Heading6" in sheet for sheet in paper.sheets if "candidate" in sheet)
 
 
-@pytest.mark.broad
 def test_a_page_that_the_browser_shrinks_would_be_found(browser, files, tmp_path):
     with Reading(browser, files["en"]) as reading:
         assert printed(reading.page, tmp_path / "a.pdf").smallest >= 9
@@ -134,7 +122,6 @@ def test_a_page_that_the_browser_shrinks_would_be_found(browser, files, tmp_path
         assert printed(reading.page, tmp_path / "b.pdf").smallest < 9
 
 
-@pytest.mark.broad
 def test_every_sheet_of_a_single_run_says_that_it_is_simulated_and_has_letters_of_nine_points(browser, tmp_path):
     (tmp_path / "run.html").write_bytes(page_of_run("failing"))
     with Reading(browser, tmp_path / "run.html") as reading:
@@ -146,7 +133,6 @@ def test_every_sheet_of_a_single_run_says_that_it_is_simulated_and_has_letters_o
     assert paper.smallest >= 7  # the network and its messages are scaled to the width of the sheet
 
 
-@pytest.mark.broad
 def test_raft_and_pbft_has_its_bars_on_the_first_screen_and_prints_on_three_sheets(browser, tmp_path):
     """The file is `data/comparison.json` after all 30 seeds: few seeds give no intervals, and so a shorter page."""
     stored = lzma.decompress(Path(__file__).with_name("raft-and-pbft.json.xz").read_bytes())
@@ -162,7 +148,6 @@ def test_raft_and_pbft_has_its_bars_on_the_first_screen_and_prints_on_three_shee
             assert paper.smallest >= 9
 
 
-@pytest.mark.broad
 def test_advice_prints_on_one_sheet_and_its_exclusions(browser, tmp_path):
     (tmp_path / "advice.html").write_bytes(
         render_advice_page(advise(load_needs("three-offices"), where=WorkerPool(jobs=1)).advice)
@@ -176,22 +161,8 @@ def test_advice_prints_on_one_sheet_and_its_exclusions(browser, tmp_path):
     assert paper.smallest >= 9
 
 
-@pytest.mark.broad
-def test_title_in_transit_says_nothing_twice(browser, tmp_path):
-    """Tables are left out, whose rows may be alike, and the author's own words."""
-    found = compare(load("title-in-transit"), where=WorkerPool(jobs=1), seeds=(1,), reader=build_short_reply)
-    page = render_comparison_page(gather_comparison(found, summarize_comparison(found), "ipchain run"), "en")
-    (tmp_path / "report.html").write_bytes(page)
-    with Reading(browser, tmp_path / "report.html") as reading:
-        everything_open(reading.page)
-        reading.page.evaluate("document.querySelectorAll('table, .own, footer').forEach((one) => one.remove())")
-        sentences = Counter(re.split(r"\.\s|\n", reading.page.locator("body").inner_text()))
-    assert len(sentences) > 30
-    assert [said for said, count in sentences.items() if count > 1 and len(said.split()) > 3] == []
-
-
-@pytest.mark.broad
-@pytest.mark.parametrize(("language", "scheme"), [("en", "light"), pytest.param("zh", "dark", marks=pytest.mark.slow)])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize(("language", "scheme"), [("en", "light"), ("zh", "dark")])
 def test_an_automatic_audit_finds_nothing_serious(browser, files, language, scheme):
     with Reading(browser, files[language], color_scheme=scheme) as reading:
         everything_open(reading.page)

@@ -7,8 +7,9 @@ from html import unescape
 import pytest
 
 from ipchain.report.comparison.page import build_comparison_sheet, render_comparison_page
+from tests.support.answers.forking_comparison import LIED_TO
 from tests.support.paths import ROOT
-from tests.support.report.comparison_story import COMPARED, LIED_TO, print_comparison, shown
+from tests.support.report.comparison_story import COMPARED, print_comparison, shown
 from tests.support.wording.sentences import pattern, wording
 
 pytestmark = pytest.mark.slow
@@ -131,7 +132,6 @@ def test_a_range_names_its_high_end_if_that_fits(language):
     assert "trusts" not in headline
 
 
-@pytest.mark.broad
 def test_a_long_legal_answer_counts_the_fields_of_its_table():
     *_, grid = build_comparison_sheet(gather("global-assignment"), "en").tables
     owners = [field.text.split()[0] for row in grid.rows for field in row.results]
@@ -142,11 +142,11 @@ def test_a_long_legal_answer_counts_the_fields_of_its_table():
     assert pattern("comparison-view.partly-assumed").search(headline)
 
 
-@pytest.mark.broad
-def test_the_failures_that_follow_from_a_fork_say_where_they_occurred():
-    output = "\n".join(print_comparison(gather("what-breaks-it")))
+def test_an_answer_for_counted_options_names_the_variants_that_decide_it():
+    sentence = gather("global-assignment").summary.answer.sentences[1].en
 
-    assert wording("comparison-view.where-ledger-failed", count=9) in output
+    for label in ("resale on day 1", "resale on day 13"):
+        assert pattern("compared.including", where=wording("compared.with", variants=label)).search(sentence)
 
 
 @both_languages

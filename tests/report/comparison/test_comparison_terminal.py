@@ -130,7 +130,7 @@ def test_a_failure_appears_once_with_its_options_and_values():
     assert ("qqraft" in lines[index + 1], "qqpbft" in lines[index + 1]) == (True, False)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_legal_grid_has_names_gaps_the_ground_and_the_assumption_in_terminal_and_report():
     page_data = shown(RESALE)
     lines = print_comparison(page_data)

@@ -59,7 +59,7 @@ def vote_at(time, period):
 UPGRADE = adopt("decision: upgrade, version: 2")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_veto_example_of_the_guide(tmp_path):
     output = run(tmp_path, VETO)
 
@@ -204,7 +204,7 @@ def test_a_share_is_drawn_on_a_scale_to_100_per_cent():
     assert grid.find_scale_maximum(0) == 1
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_who_gains_shows_both_metrics_for_every_office(tmp_path):
     cells = ("--where", "governance=majority", "--where", "governance=weighted")
     result = commands.ipchain("run", "who-gains", "--jobs", "1", "--seeds", "1", *cells, cwd=tmp_path, COLUMNS="200")

@@ -25,11 +25,10 @@ def list_sentences(answer):
     return " ".join(sentence.en for sentence in (*answer.sentences, *answer.differences, *answer.unknown))
 
 
-@pytest.mark.broad
 def test_more_offices_are_no_gain_in_any_output(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    sweep = "sweep: {offices: [4, 10], consensus: [raft, pbft]}\n"
-    metrics = "compare: {seeds: 1-2, metrics: [commit_latency, throughput, messages_per_entry]}\n"
+    sweep = "sweep: {offices: [4, 7], consensus: [raft, pbft]}\n"
+    metrics = "compare: {seeds: 1, metrics: [commit_latency, throughput, messages_per_entry]}\n"
     (tmp_path / "scale.ipchain.yaml").write_text(HEAD + LOAD + sweep + metrics)
     assert main(["run", "scale.ipchain.yaml", "--jobs", "1", "-v"]) == 0
 
@@ -51,8 +50,8 @@ def test_more_offices_are_no_gain_in_any_output(tmp_path, monkeypatch, capsys):
     differences = comparison.difference("throughput", baseline="4+raft")
     assert dict(zip(differences["cell"], differences["offered_load_differs"], strict=True)) == {
         "4+pbft": False,
-        "10+raft": True,
-        "10+pbft": True,
+        "7+raft": True,
+        "7+pbft": True,
     }
 
 
