@@ -42,7 +42,7 @@ def test_what_a_scenario_expects_holds_under_other_models_too(name):
     assert broken(name, model) == [], model
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(61)
 @pytest.mark.parametrize(("name", "model"), LESS)
 def test_where_a_model_promises_less_just_that_is_missing(name, model):
     assert broken(name, model) == LESS[name, model]

@@ -46,7 +46,6 @@ def test_whatever_an_office_says_has_its_place_on_a_line_that_changes_bytes(mode
     assert seen <= placed
 
 
-@pytest.mark.broad
 def test_notes_proofs_and_asides_are_changed_too():
     """Proofs are rare: they take an office that hears both stories."""
     seen = set().union(*(garbled("pbft", "twins", seed) for seed in (1, 2, 3)))

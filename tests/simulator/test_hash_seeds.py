@@ -8,10 +8,10 @@ import sys
 import pytest
 
 PLAYED = (
+    ("leader-crash", "pbft"),
     ("healthy", "raft"),
     ("healthy", "pbft"),
     ("leader-crash", "raft"),
-    ("leader-crash", "pbft"),
     ("cable-cut", "raft"),  # three offices are too few for PBFT
     ("two-votes", "raft"),
     ("two-votes", "pbft"),
@@ -44,9 +44,7 @@ def played(hash_seed, runs):
 
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize(
-    "runs", [PLAYED[:1], pytest.param(PLAYED[1:], marks=pytest.mark.slow)], ids=["first", "others"]
-)
+@pytest.mark.parametrize("runs", [PLAYED[:2], PLAYED[2:]], ids=["first", "others"])
 def test_shipped_scenarios_give_the_same_digest_under_two_hash_seeds(runs):
     one, other = played("0", runs), played("12345", runs)
 

@@ -11,13 +11,13 @@ from ipchain.tools.findings.file import load_shipped_findings
 
 SIX = ("china", "united-states", "japan", "korea", "europe", "germany")
 SHORTENED: dict[str, tuple[str, ...]] = {
-    "large/year-of-madrid": ("duration=31 h", "load.filings.until=24 h", "load.filings.rate=15 / h"),
     "large/year-of-six-offices": (
         "duration=6 days",
         "faults.china-stops.at=3 days",
         "faults.united-states-stop.at=5 days",
         *(f"load.{one}.until=5 days" for one in SIX),
     ),
+    "large/year-of-madrid": ("duration=31 h", "load.filings.until=24 h", "load.filings.rate=15 / h"),
 }
 """For each large scenario, what `--set` makes it a run of a few seconds."""
 
@@ -28,15 +28,11 @@ def test_every_large_scenario_has_a_shortened_copy_or_is_checked_by_a_finding():
     assert names - cited == set(SHORTENED)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("name", SHORTENED)
-def test_a_shortened_copy_holds(name):
+def test_a_shortened_copy_holds_and_the_page_finds_its_messages(name):
     result = run(load(name, overrides=SHORTENED[name], allow_large=True))
     assert (result.is_complete, result.ok) == (True, True)
-
-
-@pytest.mark.broad
-def test_the_page_finds_a_message_that_a_skip_postponed_until_its_office_had_stopped():
-    name = "large/year-of-six-offices"
-    result = run(load(name, overrides=SHORTENED[name], allow_large=True))
+    # Among six offices, a skip postpones a message until its office has stopped.
     assert gather_messages(RunFacts(result)) is not None

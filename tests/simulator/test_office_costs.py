@@ -6,7 +6,7 @@ from ipchain.node.broker.program import PREFERENCE_VARIABLE
 from tests.campaigns.office_costs import FORECAST_BOUND, REAL_BOUNDS, REAL_LOADS, forecast_errors, real_errors
 from tests.support.requirements import require
 
-pytestmark = pytest.mark.broad
+pytestmark = pytest.mark.slow
 
 
 def test_a_forecast_agrees_with_an_hour_at_the_real_rate():

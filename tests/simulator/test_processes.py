@@ -94,7 +94,8 @@ def output_of(*words, cwd=None):
     return subprocess.check_output([sys.executable, *words], text=True, cwd=cwd, timeout=240)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @on_linux
 @pytest.mark.parametrize(
     ("before", "forks"),
@@ -149,7 +150,7 @@ for metric in (busiest_kind, weighted):
 """
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_metrics_of_a_script_without_a_main_guard_work_after_polars_has_started_its_threads(tmp_path):
     """The second metric uses a data frame, so it cannot be written down for a new interpreter."""
     (tmp_path / "two.ipchain.yaml").write_text(COMPARISON)

@@ -44,7 +44,7 @@ def finding(act, day):
     return next(one.finding for one in run(scenario, measured=False).verdicts if one.id == "dates")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize("after", [0, 1])
 @pytest.mark.parametrize("act", LAST_DAYS, ids=lambda act: act.partition(":")[0])
 def test_a_register_that_is_one_day_off_is_caught(act, after, monkeypatch):

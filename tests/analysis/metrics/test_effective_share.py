@@ -6,7 +6,7 @@ from ipchain.analysis.metrics import targets
 from tests.campaigns.effective_share import check_stories
 from tests.support.mutants.mutant import edited
 
-pytestmark = pytest.mark.broad
+pytestmark = pytest.mark.slow
 
 
 def test_the_shares_agree_with_the_answers_under_every_recordal():
@@ -17,10 +17,11 @@ def test_the_shares_agree_with_the_answers_under_every_recordal():
     assert min(counts["assign effective"], counts["assign ineffective"], counts["assign unknown"]) > 0
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(
     "seed",
     [
-        pytest.param(4, id="a sale that is struck out after its part ended had no effect", marks=pytest.mark.broad),
+        pytest.param(4, id="a sale that is struck out after its part ended had no effect"),
         pytest.param(43, id="an unsent repetition of a licence gives no title"),
         pytest.param(131, id="an office that was split off counts only if the right was live there at the contract"),
         pytest.param(259, id="a priority filing that is challenged beyond its term is unknown"),

@@ -58,7 +58,6 @@ def count_technical_passes(result):
     return there.layers[0].passed, there.layers[0].reached
 
 
-@pytest.mark.broad
 @pytest.mark.parametrize("review", ["0 s", "15 s"])
 def test_a_designation_that_the_other_ledger_accepts_passes_on_both(review):
     result = run_linked(review=review)

@@ -4,7 +4,6 @@ import os
 import subprocess
 import sys
 from fractions import Fraction
-from functools import cache
 from math import comb
 
 import pytest
@@ -191,7 +190,7 @@ def test_more_confidence_and_widening_make_wider_intervals():
     assert (narrow.widened, wide.widened) == (False, True)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_same_runs_and_stream_give_the_same_interval_under_two_hash_seeds():
     told = f"""\
 from ipchain.foundation.random_streams import RandomStream
@@ -334,7 +333,6 @@ def resampled_at_once(values, stream, resamples):
     return np.sort(np.array(values)[fair % size].reshape(resamples, size).sum(axis=1)).tolist()
 
 
-@cache
 def coverage(shape, runs):
     """In how many of 2,000 experiments BCa, plain and widened, holds the mean of the table that runs are drawn from.
 
@@ -361,25 +359,17 @@ def coverage(shape, runs):
     return {widened: count / TRIALS for widened, count in covered.items()}
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("shape", ["normal", "uniform"])
-def test_thirty_runs_cover_the_truth_in_95_of_a_hundred_experiments(shape):
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize("shape", ["exponential", "normal", "uniform"])
+def test_thirty_runs_cover_the_truth_in_95_of_a_hundred_experiments_and_skewed_ones_only_if_widened(shape):
     found = coverage(shape, 30)
-
-    assert 0.935 <= found[False] <= 0.965
+    assert 0.915 <= found[False] < 0.935 if shape == "exponential" else 0.935 <= found[False] <= 0.965
     assert 0.935 <= found[True] <= 0.965
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize(("shape", "min_coverage"), [("normal", 0.92), ("uniform", 0.92), ("exponential", 0.89)])
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize(("shape", "min_coverage"), [("exponential", 0.89), ("normal", 0.92), ("uniform", 0.92)])
 def test_the_fewest_runs_that_get_an_interval_have_the_documented_coverage(shape, min_coverage):
     assert min_coverage <= coverage(shape, 6)[True] <= 0.965
-
-
-@pytest.mark.broad
-def test_thirty_skewed_runs_cover_less_until_widened_and_the_documents_say_so():
-    """Not a claim to be proud of, but one to be held to: docs/evidence/validation.md has the figure."""
-    found = coverage("exponential", 30)
-
-    assert 0.915 <= found[False] < 0.935
-    assert 0.935 <= found[True] <= 0.965

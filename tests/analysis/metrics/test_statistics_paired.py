@@ -170,7 +170,7 @@ def test_holms_steps_on_four_comparisons():
     assert list(adjust_by_holm(p)) == list(p)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @given(st.lists(st.fractions(0, 1, max_denominator=40), min_size=1, max_size=5))
 def test_holm_is_the_closed_test_of_bonferroni(values):
     """Holm 1979, section 2: rejected when every family that holds the comparison is, by Bonferroni."""

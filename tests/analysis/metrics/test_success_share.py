@@ -78,16 +78,20 @@ def test_the_finding_states_the_harm_of_an_imposed_motion_at_which_unanimity_is_
     assert finding.by_formula == {"harm_factor": str(ceil(factor))}
 
 
-@pytest.mark.broad
-def test_one_seed_of_the_study_agrees_with_the_exact_values():
-    comparison = compare(load("who-gains"), seeds=[1], where=WorkerPool(jobs=1))
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(7)
+@pytest.mark.parametrize("constitution", ["two-chamber", "majority", "two-thirds", "unanimity", "weighted", "lead"])
+def test_one_seed_of_the_study_agrees_with_the_exact_values(constitution):
+    scenario = load("who-gains")
+    cells = [cell.choice for cell in scenario.compare.cells if cell.name.startswith(f"{constitution}+")]
+    comparison = compare(scenario, cells=cells, seeds=[1], where=WorkerPool(jobs=1))
     small_banzhaf = dict(zip(IS_ADOPTED, map(Fraction, ("1/5", "1/5", "1/5", "1/19", "3/17", "0")), strict=True))
     motion_count = 50
 
     assert comparison.verdict == "holds"
-    assert len(comparison.runs) == 2 * len(IS_ADOPTED)
+    assert (len(comparison.runs), len(scenario.compare.cells)) == (2, 2 * len(IS_ADOPTED))
     for finished_run in comparison.runs:
-        constitution, support = finished_run.cell.split("+")
+        _, support = finished_run.cell.split("+")
         assert finished_run.figure("banzhaf.max at_office QO") == small_banzhaf[constitution]
         for office in ("QM", "QN", "QO"):
             exact = compute_exact_success(constitution, office, Fraction(int(support), 100))

@@ -14,7 +14,7 @@ from ipchain.simulator.comparisons.comparison import RunCache, compare
 from ipchain.simulator.comparisons.workers import WorkerPool
 from tests.support.simulator.small_comparison import small
 
-pytestmark = [pytest.mark.broad, pytest.mark.filterwarnings("ignore")]
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore")]
 
 SERVER = """
 import asyncio, sys
@@ -54,7 +54,8 @@ def start():
         yield start_server
 
 
-@pytest.mark.parametrize("machine", ["scheduler", "worker"])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("machine", ["worker", "scheduler"])
 def test_a_machine_without_ipchain_is_named(machine, start):
     _, address = start(has_ipchain=machine != "scheduler")
     start(address, has_ipchain=machine != "worker")
@@ -65,7 +66,7 @@ def test_a_machine_without_ipchain_is_named(machine, start):
 @pytest.mark.parametrize(
     ("machine", "reason"),
     [
-        pytest.param("worker", "no worker is left", marks=pytest.mark.slow, id="worker"),
+        pytest.param("worker", "no worker is left", id="worker"),
         pytest.param("scheduler", "connection to the scheduler was lost", marks=pytest.mark.broad, id="scheduler"),
     ],
 )

@@ -11,7 +11,7 @@ from ipchain.simulator.comparisons.finished_runs import RunCache
 from ipchain.simulator.comparisons.workers import WorkerPool
 from tests.support.simulator.small_comparison import small
 
-pytestmark = pytest.mark.broad
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")

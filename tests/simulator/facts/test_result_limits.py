@@ -72,7 +72,7 @@ def test_a_busy_disk_is_named_only_if_its_syncs_set_the_pace(interval, delay, re
     assert find_resources(run_facts(file)) == resources
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_saturated_processors_are_named_in_the_overload():
     result = ipchain.run(INPUTS / "overload-without-bottleneck.ipchain.yaml")
     assert [bottleneck.resource for bottleneck in result.bottlenecks] == ["processor"] * 4
@@ -167,9 +167,9 @@ def test_a_run_names_full_blocks_in_every_output(tmp_path):
     assert all("consensus.block_size" in text for text in read_outputs(result.save(tmp_path)))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_comparison_names_full_blocks_in_every_output(tmp_path, capsys):
-    folder = run_comparison(INPUTS / "block-limit.ipchain.yaml", tmp_path)
+    folder = compare_protocols(build_file("pbft", 6, 8, {"block_size": 2}, ask={"metric": "throughput"}), tmp_path)
     assert all("consensus.block_size" in text for text in (capsys.readouterr().out, *read_outputs(folder)))
 
 
@@ -189,7 +189,7 @@ def test_the_held_back_share_is_that_of_the_requests_that_were_not_sent(client_l
     assert any(pattern("answer.load-held-back").search(remark.en) for remark in build_answer(facts).remarks)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_short_outage_of_a_closed_loop_is_named():
     outage = [{"at": "10 s", "for": "5 s", "partition": [["QM", "QN"], ["QO", "QP"]]}]
     file = build_file("pbft", 2, 100, {"block_interval": "10 ms"}, {"clients": 1}, faults=outage, network=LAN)

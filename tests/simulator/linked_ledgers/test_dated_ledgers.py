@@ -138,8 +138,9 @@ def test_a_hash_lock_of_three_days_is_reclaimed_six_days_after_it_was_made(west_
     assert 6 * DAY <= measure_longest(facts, "transit_time") < 6 * DAY + MINUTE
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize(("until", "is_asleep"), [("2026-07-15", False), ("2026-07-25", True)])
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize(("until", "is_asleep"), [("2026-07-25", True), ("2026-07-15", False)])
 def test_a_link_with_heartbeats_sleeps_only_after_a_silence_that_is_too_long(until, is_asleep):
     extended = EXTENDED.replace("{id: extend,", "{id: extend, at: 2026-07-30,")
 
@@ -150,7 +151,7 @@ def test_a_link_with_heartbeats_sleeps_only_after_a_silence_that_is_too_long(unt
     assert not list_broken(facts)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_votes_of_both_ledgers_reopen_a_link_that_slept():
     reopening = "decision: upgrade, reopens: bridge, voting_period: 30 days"
     extended = EXTENDED.replace("{id: extend,", "{id: extend, at: 2026-08-20,")

@@ -5,10 +5,11 @@ import pytest
 from ipchain.scenario.deadlines import StepMoments
 from tests.campaigns.dated_links import compare, draw_story
 
-pytestmark = pytest.mark.broad
+pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("number", [1, 6, 8])
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize("number", [8, 1, 6])
 def test_two_ledgers_with_dates_have_the_outcomes_and_days_of_continuous_time(number):
     assert compare(draw_story(number)) == ("same", [])
 

@@ -89,7 +89,7 @@ def test_each_step_and_each_reader_is_as_on_one_ledger(layout):
     assert not any("crossed" in one or "CANARY" in one for one in said(result))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_run_has_its_pages_and_its_stored_scenario_gives_the_same_trace(tmp_path):
     text = text_of([step for step, _ in STEPS[:5]], ROW, {"stamp": []})
     (tmp_path / "story.ipchain.yaml").write_text(text)

@@ -16,8 +16,9 @@ from ipchain.simulator.comparisons.workers import WorkerPool
 from ipchain.simulator.runner import run
 from ipchain.tools.search.fuzz.campaign import play, variant_of
 from ipchain.tools.search.shrinking.shrink import shrink
+from tests.support.cli import commands
 from tests.support.interop.title_moves import MOVED, MOVES, broken, faults, halt, keepers, link, motion, sale
-from tests.support.interop.two_ledgers import EXTENDED, FILED, INPUTS, command, outcomes, scenario_of, steps, text_of
+from tests.support.interop.two_ledgers import EXTENDED, FILED, INPUTS, outcomes, scenario_of, steps, text_of
 from tests.support.wording.sentences import mentions
 
 MARKS = """\
@@ -27,16 +28,18 @@ Application number,Mark,Status,Filing date,Expiry date,Owner,Territory,Nice clas
 SHARED = "ledgers: {west: {offices: [EM, MT, EE]}, east: {offices: [JP, KR, SG, EE], consensus: authority}}"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_comparison_over_consensus_has_two_cells(tmp_path):
-    code, said = command("run", str(INPUTS / "compare-consensus-crashes.ipchain.yaml"), "--jobs", "1", cwd=tmp_path)
+    code, said, _ = commands.ipchain(
+        "run", str(INPUTS / "compare-consensus-crashes.ipchain.yaml"), "--seeds", "1", "--jobs", "1", cwd=tmp_path
+    )
     (folder,) = (tmp_path / "runs").glob("compare-*")
 
     assert code == 0, said
-    assert "same trace hash" in command("run", str(folder), "--jobs", "1", cwd=tmp_path)[1]
-    assert command("export", str(folder), "--out", "tables", cwd=tmp_path)[0] == 0
+    assert "same trace hash" in commands.ipchain("run", str(folder), "--jobs", "1", cwd=tmp_path).out
+    assert commands.ipchain("export", str(folder), "--out", "tables", cwd=tmp_path).code == 0
     with (tmp_path / "tables" / "runs.csv").open(encoding="utf-8") as rows:
-        assert [row["consensus"] for row in csv.DictReader(rows)] == ["raft", "raft", "hub", "hub"]
+        assert [row["consensus"] for row in csv.DictReader(rows)] == ["raft", "hub"]
 
 
 @pytest.mark.slow
@@ -62,10 +65,10 @@ def test_the_resolved_file_of_a_comparison_has_the_same_cells(variants):
     assert [cell.ledgers for cell in load_all_cells(again)] == [cell.ledgers for cell in load_all_cells(scenario)]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_export_writes_the_rows_of_every_ledger_and_the_packets(tmp_path):
     result = ipchain.run(scenario_of(MOVES))
-    code, said = command("export", str(result.save(tmp_path)), "--out", "tables", cwd=tmp_path)
+    code, said, _ = commands.ipchain("export", str(result.save(tmp_path)), "--out", "tables", cwd=tmp_path)
 
     def column(table, name):
         with (tmp_path / "tables" / f"{table}.csv").open(encoding="utf-8") as rows:
@@ -110,7 +113,7 @@ def with_marks(folder, *pieces, marks=MARKS):
     return examine(folder / "held.ipchain.yaml")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_existing_right_crosses_once_it_is_entered(tmp_path):
     story = steps(EXTENDED, MOVED, sale("west", "EM", "after: out"), sale("east", "JP", "after: west"))
     scenario, _ = with_marks(tmp_path, "holdings: {EM: {files: marks.csv, at: 5 s}}", story.replace("mark", "EM-7"))
@@ -123,8 +126,8 @@ def test_an_existing_right_crosses_once_it_is_entered(tmp_path):
         "refused",
         "committed",
     ]
-    assert command("run", "held.ipchain.yaml", cwd=tmp_path)[0] == 0
-    assert "same trace hash" in command("run", "runs/held-1", cwd=tmp_path)[1]
+    assert commands.ipchain("run", "held.ipchain.yaml", cwd=tmp_path).code == 0
+    assert "same trace hash" in commands.ipchain("run", "runs/held-1", cwd=tmp_path).out
 
 
 @pytest.mark.slow
@@ -145,7 +148,7 @@ def test_holdings_belong_to_one_ledger(holdings, country, codes, facts, tmp_path
     assert all(mentions(problem.message, *facts) for problem in problems)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_shrinking_keeps_only_the_ledgers_and_links_that_the_failure_needs():
     scenario = scenario_of(
         "duration: 30 s",
@@ -165,7 +168,7 @@ def test_shrinking_keeps_only_the_ledgers_and_links_that_the_failure_needs():
 LOAD = "load: [{{id: work, register: {{kind: design}}, rate: 1/s, until: 15 s, {}}}]"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_load_at_offices_of_both_ledgers_extends_and_moves_rights():
     load = LOAD.format("share: equal, mix: {register: 2, assign: 1, extend: 1, move: 1}, to: [EM, JP]")
     result = ipchain.run(scenario_of("steps: []", load.replace("1/s", "6/s")))

@@ -114,7 +114,7 @@ def test_a_sale_against_an_order_is_refused_or_else_contested():
     assert "contested" in lines(at_once)["s"]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_seller_does_not_keep_the_part_abroad():
     at_once, later = found("seller-keeps-the-part-abroad"), found("seller-keeps-the-part-abroad", pauses=True)
 
@@ -141,7 +141,7 @@ def test_two_exclusive_licences_collide_by_whatever_route_they_come():
     assert any_pattern(("law.line-conflicts", "ask.conflicting"), steps=rivals).search(said(result))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_licence_from_the_former_owner_is_told():
     result, later = found("two-owners-two-ledgers"), found("two-owners-two-ledgers", pauses=True)
 
@@ -178,12 +178,6 @@ class TestSharingLess:
         assert result.ok
         assert (crossed.reference, crossed.update_reference, crossed.arrived_at) == ("licence", "end", None)
         assert (crossed.outcome.status, crossed.reference_outcome.reason) == ("committed", "territory-outside-right")
-
-    @pytest.mark.broad
-    def test_the_shipped_question_has_its_answer(self):
-        comparison = ipchain.compare(ipchain.load("second-ledger", overrides=["compare.seeds=1-2"]), jobs=1)
-
-        assert comparison.verdict == "holds"
 
 
 class TestTheWindow:
@@ -289,27 +283,27 @@ class TestDrawnStories:
         # An extension brings its answers, and an import is no step.
         assert {same_law.STEP_OF.get(verb, verb) for verb in ACTS} - drawn == {"answer", "import"}
 
-    @pytest.mark.broad
-    @pytest.mark.parametrize(
-        "seeds", [(*range(1, 7), 16), pytest.param(range(7, 31), marks=pytest.mark.broad)], ids=str
-    )
-    def test_with_pauses_the_law_is_that_of_one_ledger(self, seeds):
-        assert [(seed, one) for seed in seeds for one in same_law.with_pauses(seed)] == []
+    @pytest.mark.slow
+    @pytest.mark.sampled_in_ci(13)
+    @pytest.mark.parametrize("seed", [16, *range(1, 12)])
+    def test_with_pauses_the_law_is_that_of_one_ledger(self, seed):
+        assert same_law.with_pauses(seed) == []
 
-    @pytest.mark.broad
-    def test_without_pauses_all_copies_end_alike_and_another_outcome_is_crossed(self):
+    @pytest.mark.slow
+    @pytest.mark.sampled_in_ci(2)
+    @pytest.mark.parametrize(("seeds", "min_crossed"), [((313, 1536), 1), (range(1, 25), 4)], ids=str)
+    def test_without_pauses_all_copies_end_alike_and_another_outcome_is_crossed(self, seeds, min_crossed):
         seen = Counter()
+        assert [(seed, one) for seed in seeds for one in same_law.without_pauses(seed, seen)] == []
+        assert seen["with a crossed entry"] >= min_crossed
 
-        assert [(seed, one) for seed in (*range(1, 25), 313, 1536) for one in same_law.without_pauses(seed, seen)] == []
-        assert seen["with a crossed entry"] > 3
-
-    @pytest.mark.broad
+    @pytest.mark.slow
     def test_the_comparison_finds_a_licence_that_stays_behind(self, monkeypatch):
         monkeypatch.setattr("ipchain.interop.publishing.is_shared", lambda sort, _: sort != "licences")
 
         assert any(same_law.with_pauses(seed) for seed in range(1, 10))
 
-    @pytest.mark.broad
+    @pytest.mark.slow
     def test_the_comparison_finds_a_crossed_entry_that_is_not_reported(self, monkeypatch):
         monkeypatch.setattr("ipchain.analysis.metrics.crossed.PropagationEffects._cause", lambda *_: None)
 

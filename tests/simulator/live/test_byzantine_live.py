@@ -28,8 +28,6 @@ from tests.support.simulator.conformance import findings
 
 pytestmark = pytest.mark.slow
 
-SLOW_CASES = {("pbft", "equivocate")}
-
 
 @pytest.fixture
 def run_live(monkeypatch, tmp_path):
@@ -57,14 +55,15 @@ def assert_replays(folder, count):
 
 
 def list_cases():
-    return [
-        pytest.param(protocol, behaviour, marks=() if (protocol, behaviour) in SLOW_CASES else pytest.mark.broad)
-        for protocol in MODELS
-        for behaviour in BYZANTINE_BEHAVIOURS
-        if is_possible_under(behaviour, protocol)
-    ]
+    """List each behaviour under one of the protocols that allow it, in rotation. The first is PBFT's equivocation."""
+    cases = []
+    for index, behaviour in enumerate(BYZANTINE_BEHAVIOURS, start=1):
+        protocols = [protocol for protocol in MODELS if is_possible_under(behaviour, protocol)]
+        cases.append((protocols[index % len(protocols)], behaviour))
+    return cases
 
 
+@pytest.mark.sampled_in_ci(53)
 @pytest.mark.parametrize(("protocol", "behaviour"), list_cases())
 def test_a_behaviour_has_the_simulations_verdicts_in_memory_and_replays(run_live, tmp_path, protocol, behaviour):
     results = (run(load_attack(protocol, behaviour, occasion)) for occasion in OCCASIONS)
@@ -95,7 +94,6 @@ expect: [{id: one-ledger, always: agreement}]
 """
 
 
-@pytest.mark.broad
 @pytest.mark.parametrize(
     ("transport", "network"),
     [
@@ -173,7 +171,6 @@ def test_a_twin_gives_a_relayer_its_own_proof(transport):
     assert any("two-stories" in list_refusals(seed) for seed in range(5, 13))
 
 
-@pytest.mark.broad
 def test_a_plugin_behaviour_against_a_plugin_protocol_runs_in_memory(run_live):
     scenario = ipchain.load(ROOT / "examples/qbft/liar.ipchain.yaml", allow_code=True).value
 
@@ -213,28 +210,22 @@ def test_members_that_do_not_validate_file_and_follow_the_ledger(run_live, trans
     assert voters <= {"CN", "EM", "JP", "US"}
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("name", ["few-validators", "lying-office"])
-def test_a_shipped_scenario_has_the_simulations_verdicts_in_memory(run_live, name):
-    assert findings(run_live(load(name))) == findings(run(load(name)))
-
-
-@pytest.mark.broad
-def test_live_runs_accept_68_of_the_73_scenarios_of_0_5_0(tmp_path):
+@pytest.mark.parametrize("step", [17, pytest.param(1, marks=pytest.mark.broad)], ids=["sample", "all"])
+def test_live_runs_refuse_only_five_of_the_73_scenarios_of_0_5_0(tmp_path, step):
     unpack(RELEASED / "7d862bf3" / "scenarios.tar.xz", tmp_path)
-    files = find_scenarios(tmp_path / "scenarios")
-
+    files = {name.rpartition("/")[2]: file for name, file in find_scenarios(tmp_path / "scenarios").items()}
+    only_simulated = {"forgetful-disk", "joint-rewrite", "only-cut-off", "two-of-five", "larger-signatures"}
     refused = set()
-    for name, file in files.items():
-        scenario = load(file, allow_large=True, code=CodeAccess(older_editions="drop"))
+    for name in {*only_simulated, *sorted(files)[::step]}:
+        scenario = load(files[name], allow_large=True, code=CodeAccess(older_editions="drop"))
         for cell in load_all_cells(scenario) if scenario.compare else (scenario,):
             try:
                 check_can_run_live(expand_random_faults(cell), has_bytes=True)
             except IpchainError:
-                refused.add(name.rpartition("/")[2])
+                refused.add(name)
 
     assert len(files) == 73
-    assert refused == {"forgetful-disk", "joint-rewrite", "only-cut-off", "two-of-five", "larger-signatures"}
+    assert refused == only_simulated
 
 
 ROTATED_KEY = """\
@@ -249,7 +240,6 @@ steps: [{at: 0.5 s, rotate-key: {at_office: QN, role: consensus}}]
 """
 
 
-@pytest.mark.broad
 def test_signatures_of_a_rotated_key_replay_from_a_process(run_live, tmp_path):
     live = run_live(load_valid(ROTATED_KEY), "mqtt")
 

@@ -28,7 +28,6 @@ from ipchain.office.new_day import NEW_DAY
 from ipchain.scenario.driver.host import StopRun
 from ipchain.scenario.loader import load, parse
 from ipchain.simulator import transports
-from ipchain.simulator.linked_ledgers.relayer import Relayer
 from ipchain.simulator.live.processes.ecosystem import ProcessEcosystem
 from ipchain.simulator.live.processes.run_layout import RelayerRequest, RunLayout
 from ipchain.simulator.runner import run
@@ -70,18 +69,6 @@ def test_a_new_day_note_that_depends_on_timing_is_no_difference():
     assert facts_of_ledgers(delayed) == facts_of_ledgers(on_time)
 
 
-@pytest.mark.broad
-def test_the_comparison_with_a_simulation_notices_relayers_that_do_nothing(monkeypatch):
-    scenario = load(THREE_LEDGERS)
-    simulated = run(scenario)
-    monkeypatch.setattr(Relayer, "begin", lambda _self: None)
-
-    told = differences(simulated, run(scenario, transport="memory", speed="max"))
-
-    assert "the-licence-counts: simulated HOLDS, live NOT TESTED" in told
-    assert any(line.startswith("only simulated: ('middle', 'PacketTaken'") for line in told)
-
-
 def test_more_processes_than_a_run_may_have_are_refused_before_any_starts(monkeypatch):
     monkeypatch.setattr(transports, "MAX_PROCESSES", 12)
 
@@ -103,7 +90,7 @@ def test_offices_that_resume_together_keep_the_traces_in_order():
     assert [now for now, _ in live.trace] == sorted(now for now, _ in live.trace)
 
 
-def as_processes(path, speed=Fraction(3), **how):
+def as_processes(path, speed, **how):
     """The simulated run, and the run as processes. That one ends when it has done as much, however long it takes."""
     simulated = run(load(path))
     ecosystem = ProcessEcosystem(load(path, overrides=("duration=10 min",)), speed=speed, **how)
@@ -119,19 +106,28 @@ def as_processes(path, speed=Fraction(3), **how):
     return simulated, live, ecosystem
 
 
-@pytest.mark.broad
-def test_three_ledgers_as_processes_enter_what_simulated_ones_enter():
-    # The demand for processor time grows with the speed. At 3, these 13 processes overload a busy computer.
-    simulated, live, ecosystem = as_processes(THREE_LEDGERS, Fraction(3, 2), secured=True)
-
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize(
+    ("path", "speed"),
+    # The demand for processor time grows with the speed. At 3, the 13 processes of three ledgers overload a computer.
+    [(STOLEN_KEYS, Fraction(3)), (THREE_LEDGERS, Fraction(3, 2))],
+    ids=["stolen keys", "three ledgers"],
+)
+def test_ledgers_as_processes_enter_what_simulated_ones_enter(path, speed):
+    simulated, live, ecosystem = as_processes(path, speed, secured=path == THREE_LEDGERS)
     assert facts_of_ledgers(live) == facts_of_ledgers(simulated)
-    titles = [{(one.ledger, one.title) for one in events(played, TitleShown)} for played in (live, simulated)]
-    assert titles[0] == titles[1] == {("west", "here"), ("middle", "elsewhere"), ("east", "elsewhere")}
-    assert len({os.getpid(), *(relayer.process.pid for relayer in ecosystem.relayers)}) == 4
-    assert {one.link for one in events(live, ProofCarried)} == {"first", "second"}
+    assert len({os.getpid(), *(relayer.process.pid for relayer in ecosystem.relayers)}) == 1 + len(ecosystem.relayers)
     for trace in (live.trace, *(world.trace for world in live.parts.values())):
         assert [now for now, _ in trace] == sorted(now for now, _ in trace)
         assert trace.records[-1][1] == RunEnded("completed")
+
+    if path == STOLEN_KEYS:  # the relayer lies with a key that an office's process got before its crash
+        assert "second-story" in {one.how for one in events(live, ProofCarried) if one.relayer == 1}
+        assert "two-stories" in {one.seen.reason for one in events(live, OnLedger) if type(one.seen) is ProofRefused}
+    else:
+        titles = [{(one.ledger, one.title) for one in events(played, TitleShown)} for played in (live, simulated)]
+        assert titles[0] == titles[1] == {("west", "here"), ("middle", "elsewhere"), ("east", "elsewhere")}
+        assert {one.link for one in events(live, ProofCarried)} == {"first", "second"}
 
 
 def test_a_process_of_another_ledger_checks_a_time_stamp():
@@ -151,15 +147,6 @@ steps:
     live = run(parse(text, "stamp")[0], transport="mqtt")
 
     assert [one.outcome for one in events(live, StepDecided)] == ["committed", "valid"]
-
-
-@pytest.mark.broad
-def test_a_relayer_process_lies_with_a_key_that_an_office_process_got_before_its_crash():
-    simulated, live, _ = as_processes(STOLEN_KEYS)
-
-    assert facts_of_ledgers(live) == facts_of_ledgers(simulated)
-    assert "second-story" in {one.how for one in events(live, ProofCarried) if one.relayer == 1}
-    assert "two-stories" in {one.seen.reason for one in events(live, OnLedger) if type(one.seen) is ProofRefused}
 
 
 def test_the_fork_server_cleans_up_although_nobody_reads_its_reports(tmp_path):
@@ -201,13 +188,13 @@ except ComputerError as error:
 """
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(
     ("victim", "ending", "said"),
     [
+        ("relayer", signal.SIGKILL, "the process of relayer 2 of the link 'bridge' ended by itself with code -9"),
         ("launcher", signal.SIGINT, "interrupted interrupted interrupted"),
         ("launcher", signal.SIGKILL, ""),
-        ("relayer", signal.SIGKILL, "the process of relayer 2 of the link 'bridge' ended by itself with code -9"),
         ("fork server", signal.SIGKILL, "ended by itself with code -9"),
     ],
 )

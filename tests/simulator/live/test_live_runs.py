@@ -43,7 +43,6 @@ def test_a_scenario_has_the_same_verdicts_and_transactions_simulated_and_live(na
     assert differences(simulated, live) == []
 
 
-@pytest.mark.broad
 def test_a_run_that_was_late_keeps_the_outcomes_that_it_observed():
     late_once = []
 
@@ -61,7 +60,6 @@ def test_a_run_that_was_late_keeps_the_outcomes_that_it_observed():
     assert findings(live) == findings(run("licence-conflict"))
 
 
-@pytest.mark.broad
 def test_a_run_that_is_late_beyond_repair_says_so_and_ends_early(monkeypatch):
     """The bound is a twenty-fifth of the real one, so that the test need not be busy for so long."""
     monkeypatch.setattr(lateness, "ABORT_LATENESS_US", lateness.ABORT_LATENESS_US // 25)

@@ -117,8 +117,8 @@ def test_every_office_has_the_same_blocks_on_its_disk(played):
     assert all(ledger[:shortest] == ledgers[0][:shortest] for ledger in ledgers)
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("protocol", ["raft", "pbft", "tendermint", "hotstuff", "authority", "hub"])
+@pytest.mark.sampled_in_ci(7)
+@pytest.mark.parametrize("protocol", ["pbft", "raft", "tendermint", "hotstuff", "authority", "hub"])
 def test_a_follower_of_processes_is_not_their_leader(protocol):
     text = f"ipchain: 1\noffices: [EM, GB, JP, US]\nconsensus: {protocol}\nduration: 5 s\n"
     faults = "faults: [{at: 4 s, crash: follower}, {at: 4 s, crash: follower}, {at: 4 s, crash: leader}]\n"

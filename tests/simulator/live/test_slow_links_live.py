@@ -93,11 +93,18 @@ def count_leader_changes(events):
     return len({event.round for event in events if type(event) is LeaderChosen}) - 1
 
 
-@pytest.mark.parametrize("consensus", [RAFT, IMPATIENT_PBFT], ids=["raft", "pbft"])
-@pytest.mark.parametrize("limit", ["bandwidth: 400 kbit/s", "uplink: 1 Mbit/s"])
-def test_in_memory_a_burst_is_not_retransmitted_and_replaces_no_leader(consensus, limit):
-    events = run_burst(in_memory, consensus, f"network: {{{limit}}}")
-
+@pytest.mark.parametrize(
+    ("make_world", "consensus", "limit"),
+    [
+        pytest.param(in_memory, RAFT, "uplink: 1 Mbit/s", id="raft-uplink"),
+        pytest.param(in_memory, IMPATIENT_PBFT, "bandwidth: 400 kbit/s", id="pbft-bandwidth"),
+        pytest.param(in_memory, RAFT, "bandwidth: 400 kbit/s", id="raft-bandwidth", marks=pytest.mark.broad),
+        pytest.param(in_memory, IMPATIENT_PBFT, "uplink: 1 Mbit/s", id="pbft-uplink", marks=pytest.mark.broad),
+        pytest.param(over_mqtt, IMPATIENT_PBFT, "bandwidth: 400 kbit/s", id="mqtt", marks=pytest.mark.broad),
+    ],
+)
+def test_a_burst_is_not_retransmitted_and_replaces_no_leader(make_world, consensus, limit):
+    events = run_burst(make_world, consensus, f"network: {{{limit}}}")
     assert count_copies_on_busiest_link(events) < 2, "a leader may relay an entry before it proposes it"
     assert count_leader_changes(events) == 0
 
@@ -106,14 +113,6 @@ def test_without_held_timers_the_same_burst_replaces_the_leader(monkeypatch):
     monkeypatch.setattr(TimerHolder, "should_hold", lambda *_: False)
 
     assert count_leader_changes(run_burst(in_memory, IMPATIENT_PBFT, "network: {bandwidth: 400 kbit/s}")) > 0
-
-
-@pytest.mark.broad
-def test_over_mqtt_blocks_that_outlast_the_timeout_replace_no_leader():
-    events = run_burst(over_mqtt, IMPATIENT_PBFT, "network: {bandwidth: 400 kbit/s}")
-
-    assert count_copies_on_busiest_link(events) < 2
-    assert count_leader_changes(events) == 0
 
 
 @pytest.mark.sampled_in_ci(2)

@@ -263,7 +263,8 @@ def test_a_request_that_a_crash_leaves_durable_but_unanswered_counts_as_accepted
     assert requested_at["first"] < stopped_at < requested_at["next"]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("consensus", "disk", "bottlenecks"),
     [({"first_leader": "EM"}, "10 ms", set()), ({"protocol": "pbft", "block_interval": "0 s"}, "50 ms", {"disk"})],

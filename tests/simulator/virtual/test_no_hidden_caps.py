@@ -135,7 +135,6 @@ load: {{{load}, share: equal}}
     assert set(copies.values()) == {1}
 
 
-@pytest.mark.broad
 def test_a_long_block_interval_saves_traffic(monkeypatch):
     text = """
 offices: [EM, GB, JP, US]
@@ -214,7 +213,6 @@ def test_relayers_wait_for_a_long_block_interval():
     assert {proof.relayer for proof in proofs if proof.ledger == "east"} == {1}
 
 
-@pytest.mark.broad
 def test_a_ledger_of_sixteen_offices_does_not_slow_its_link():
     europe = "EM, GB, DE, FR, IT, ES, PL, SE, AT, PT, FI, DK, IE, MT, EE, LT"
     scenario = load_text(f"""

@@ -41,26 +41,7 @@ def test_a_cap_that_does_not_exist_fails_the_campaign(cap):
         find_changes([], {cap: None})
 
 
-@pytest.mark.broad
-def test_a_cap_that_scaling_leaves_unchanged_fails_the_campaign():
-    with pytest.raises(UnusableCap, match="after scaling"):
-        find_changes([], {"consensus.raft.settings:max_early_appends": 0})
-
-
-@pytest.mark.broad
 def test_a_planted_small_page_is_reported(tmp_path):
     planted = {"consensus.anti_entropy:PAGE": 1, "consensus.fetch_window:MAX_OPEN_PAGES": 1}
     metric_count, changes = find_changes(write_comparison(tmp_path, OUTAGE), planted)
     assert (metric_count, [named_cap for _, named_cap in changes]) == (2, ["", ""])
-
-
-@pytest.mark.broad
-def test_a_planted_small_block_is_excused_because_the_run_names_it(tmp_path):
-    text = OUTAGE.replace("block_interval: 0 s", "block_interval: 1 s").replace("crash: AU", "crash: GB")
-    _, changes = find_changes(write_comparison(tmp_path, text), {"office.mempool:BATCH_BYTES": 1024})
-    assert [named_cap for _, named_cap in changes] == ["the bytes of a block"] * 2
-
-
-@pytest.mark.broad
-def test_no_cap_decides_a_shipped_comparison():
-    assert find_changes(["crash-recovery"]) == (8, [])

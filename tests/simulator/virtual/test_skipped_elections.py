@@ -84,7 +84,7 @@ def test_no_other_model_changes_its_leader_while_idle_whatever_is_lost(model):
     assert [at_us for at_us, _ in trace.only(RoundEntered) if at_us > 30 * SECOND] == []
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_hour_on_lossy_links_has_its_elections_and_says_why_nothing_was_skipped():
     file = INPUTS / "skipped-elections.ipchain.yaml"
     result = run(load(file), keep_messages=False)

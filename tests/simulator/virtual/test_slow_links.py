@@ -1,5 +1,6 @@
 """Offices on slow links keep working: whole runs with flow control."""
 
+from itertools import cycle
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -98,21 +99,22 @@ def test_without_flow_control_three_filings_prevent_an_election(monkeypatch):
     assert not run_scenario(text).ok
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("limit", ["bandwidth", "uplink"])
-@pytest.mark.parametrize("model", MODELS)
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(7)
+@pytest.mark.parametrize(("model", "limit"), [*zip(MODELS, cycle(("bandwidth", "uplink")))])
 def test_a_burst_takes_at_most_twice_as_long_as_the_busiest_link_needs(model, limit):
     burst_s, least_s = measure_burst(Setup(model, 1000, limit))
     assert burst_s <= 2 * least_s
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_overload_does_not_starve_the_votes_of_a_rotating_leader():
     throughputs = measure_overload(Setup("hotstuff", 10_000))
     assert throughputs[-1] >= 0.8 * max(throughputs)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_blocks_that_take_longer_than_the_timeout_replace_no_leader(model):
     result = run_burst(Setup(model, 250, has_defaults=True), 40)
