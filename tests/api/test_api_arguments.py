@@ -41,7 +41,7 @@ def test_other_numpy_arguments_give_a_run_that_can_be_saved(scenario, tmp_path):
     assert played.at(np.int64(5)).at_us == played.at(np.float64(5.5)).at_us == 5
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_seeds_may_be_an_array_or_a_series():
     import numpy as np
     import pandas as pd
@@ -52,7 +52,7 @@ def test_seeds_may_be_an_array_or_a_series():
         assert repr(comparison.with_seeds(kind([1, 2])).seeds) == "(1, 2)"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_tables_take_slices_lists_and_masks(result):
     import numpy as np
 

@@ -12,7 +12,6 @@ from tests.support.wording.sentences import pattern, wording
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.broad
 def test_an_answer_has_its_value_grounds_steps_and_causes():
     told = played("double-sale").ask("owner", "drill", but_for="first-sale.received_on")
 
@@ -24,7 +23,6 @@ def test_an_answer_has_its_value_grounds_steps_and_causes():
     assert told.text("zh") != str(told)
 
 
-@pytest.mark.broad
 def test_a_day_is_a_date_or_its_text():
     r = played("cable-cut")
 
@@ -34,7 +32,7 @@ def test_a_day_is_a_date_or_its_text():
     assert told == r.ask("status", right="aurora-mark", at_office="EM", as_of="2046-03-01")
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("name", ["double-sale", "cross-office-transfer", "who-may-join", "two-registers"])
 def test_every_listed_call_asks_its_question(name):
     r = played(name)
@@ -47,7 +45,6 @@ def test_every_listed_call_asks_its_question(name):
         assert eval(one.how, {"r": r}).question == one.question
 
 
-@pytest.mark.broad
 def test_a_kind_alone_lists_its_questions():
     assert [one.how for one in played("cable-cut").ask("status")] == ["r.ask('status', 'aurora-mark')"]
 

@@ -206,7 +206,7 @@ def test_a_planted_field_of_an_event_is_seen():
     assert list_undocumented_event_fields(module) == ["Rang.volume"]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_examples_run_as_printed(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     names = {"ipchain": ipchain, "result": ipchain.run("cable-cut", seed=42)}

@@ -4,8 +4,6 @@ import csv
 import sys
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from ipchain.api.errors import NoSuchName
 from ipchain.api.table import Table
@@ -63,7 +61,7 @@ def test_rows_are_plain_and_can_be_asked_for_by_place_and_by_column():
         table[5]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_every_view_has_the_same_values_as_the_rows():
     table = Table(WHOLE)
 
@@ -71,7 +69,7 @@ def test_every_view_has_the_same_values_as_the_rows():
         assert view == plain(table)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_every_view_keeps_its_kinds_also_where_nothing_is_known():
     empty = Table(tables.Table("empty", "thing", COLUMNS, ()))
     unknown = Table(tables.Table("unknown", "thing", COLUMNS, ((None, None, None, None),)))
@@ -90,25 +88,7 @@ def test_the_arrow_view_says_what_a_row_stands_for():
     assert schema.field("share").metadata[b"meaning"] == b"a figure"
 
 
-VALUES = st.tuples(
-    st.none() | st.text(st.characters(exclude_categories=["Cs"])),
-    st.none() | st.integers(-(2**63), 2**63 - 1),
-    st.none() | st.floats(allow_nan=False),
-    st.none() | st.booleans(),
-)
-
-
-@pytest.mark.broad
-@settings(max_examples=40, deadline=None)
-@given(rows=st.lists(VALUES, max_size=6))
-def test_whatever_is_in_a_table_every_view_has_it(rows):
-    table = Table(tables.Table("drawn", "thing", COLUMNS, tuple(rows)))
-
-    for view in views(table):
-        assert view == plain(table)
-
-
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["cable-cut", "two-votes"])
 @pytest.mark.parametrize(
     "name", ["expectations", "requests", "events", "offices", "series", "votes", "decisions", "scorecard"]

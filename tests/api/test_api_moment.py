@@ -114,7 +114,7 @@ def test_an_office_or_a_right_that_is_not_there_is_reported():
         then.office("EM").state.right("aurora-mrk")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_office_that_is_stopped_is_told_so_and_comes_back():
     r = played("leader-crash")
     (down, office) = next((now, event.office) for now, event in r.trace if type(event) is OfficeStopped)

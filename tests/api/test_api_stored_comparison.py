@@ -31,7 +31,6 @@ def folder(tmp_path_factory):
     return root / "runs" / "study"
 
 
-@pytest.mark.broad
 def test_a_folder_opens_without_a_run_and_equals_the_comparison_run_again(folder, monkeypatch):
     with monkeypatch.context() as patch:
         patch.delattr(experiment, "run_tasks")

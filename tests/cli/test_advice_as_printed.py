@@ -19,12 +19,12 @@ from ipchain.node.local_network.folder import build_test_consortium
 from ipchain.node.local_network.state import read_state
 from ipchain.scenario.files import ScenarioText
 from ipchain.scenario.loading.stored import load_stored
-from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.cli.commands import TWO_OFFICES, ipchain, write
 from tests.support.node.forked_command import Forked
 from tests.support.node.node_network import PATIENCE_S
 from tests.support.node.printed_advice import advised
 
-pytestmark = pytest.mark.broad
+pytestmark = pytest.mark.slow
 
 FOLDER = "our network"
 THERE = ("--folder", FOLDER)
@@ -68,7 +68,7 @@ class Operator:
 
 @pytest.fixture
 def operator(tmp_path):
-    pair = HEALTHY.replace("EM, RU, AU", "EM, AU").replace("model: raft", "model: raft\n  block_interval: 20 ms")
+    pair = TWO_OFFICES.replace("model: raft", "model: raft\n  block_interval: 20 ms")
     write(tmp_path, pair=pair)
     yield Operator(tmp_path)
     for state in tmp_path.glob("*/network.json"):

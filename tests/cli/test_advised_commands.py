@@ -109,7 +109,6 @@ def fault_of(advised):
     return errors[0]
 
 
-@pytest.mark.broad
 def test_every_advised_command_is_parsed_by_the_command_line():
     advised = {(path.name, found) for path, text in messages() for found in _COMMAND.findall(text)}
 
@@ -124,7 +123,6 @@ def test_wrong_advice_is_noticed(planted):
     assert fault_of(*_COMMAND.findall(f"it failed; try 'ipchain {planted}'"))
 
 
-@pytest.mark.broad
 def test_an_option_that_is_advised_alone_belongs_to_a_command_of_its_message_or_module():
     """A module without commands speaks for many, so any may have the option."""
     every, wrong = set().union(*(options for options, _ in commands().values())), set()

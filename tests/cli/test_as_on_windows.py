@@ -12,6 +12,7 @@ from ipchain.report.certificate_files import write_certificates
 from ipchain.report.folder import resolve_latest, update_latest_link
 from ipchain.simulator import processes
 from ipchain.simulator.comparisons import workers
+from tests.support.cli.commands import HEALTHY, write
 
 
 @pytest.mark.parametrize("links_stay_allowed", [True, False])
@@ -59,10 +60,12 @@ def test_workers_are_as_many_as_asked_for_up_to_the_handles_that_can_be_waited_f
     assert [processes.ProcessPool(abs, count).max_workers for count in asked] == [4, 61]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("code_page", "written_in"), [("cp1252", "utf-8"), ("gbk", "gbk")])
 def test_redirected_chinese_can_be_read(tmp_path, code_page, written_in):
-    command = (sys.executable, "-m", "ipchain", "run", "healthy", "--lang", "zh")
+    write(tmp_path, small=HEALTHY)
+    command = (sys.executable, "-m", "ipchain", "run", "small.ipchain.yaml", "--lang", "zh")
     settings = os.environ | {"PYTHONIOENCODING": code_page, "PYTHONUTF8": "0"}
     said = subprocess.run(command, cwd=tmp_path, env=settings, capture_output=True, check=True).stdout
     assert "账本" in said.decode(written_in)

@@ -72,7 +72,7 @@ def test_a_mistake_gets_a_sentence_and_its_code(words, code, sentence, tmp_path)
     assert not (tmp_path / "runs").exists()
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_mistake_on_the_real_command_line_looks_the_same(tmp_path):
     said = process("run", "x", "--sed", "1", cwd=tmp_path)
     assert said.code == 2

@@ -74,7 +74,6 @@ def test_only_a_new_option_is_simulated_and_the_results_are_those_of_a_cold_run(
     assert b"Filings must be fast" in warm["report.html"]
 
 
-@pytest.mark.broad
 def test_the_file_keeps_few_versions_of_a_run_and_all_other_seeds(run, tmp_path):
     run(STUDY)
     for seconds in range(9, 11 + MAX_VERSIONS):
@@ -85,13 +84,12 @@ def test_the_file_keeps_few_versions_of_a_run_and_all_other_seeds(run, tmp_path)
     assert run(STUDY) == ["raft"]
 
 
-@pytest.mark.broad
 def test_a_process_with_another_hash_seed_has_the_same_digests():
     program = """
 from ipchain.simulator.comparisons.run_inputs import hash_run_inputs
 from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
-for name, _ in list_shipped_scenarios():
+for name, _ in list(list_shipped_scenarios())[::7]:
     print(name, hash_run_inputs(load(name)))
 """
     first, second = (

@@ -12,7 +12,7 @@ from ipchain.node.broker.errors import BrokerUnreachable, ConnectFailed
 from ipchain.node.broker.expiry import read_expiry
 from ipchain.node.broker.probe import ProbeConnection, probe
 from ipchain.node.local_network.state import read_state
-from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.cli.commands import ONE_OFFICE, TWO_OFFICES, ipchain, write
 from tests.support.requirements import require
 from tests.support.wording.sentences import mentions
 
@@ -30,7 +30,7 @@ def program(request):
 
 @pytest.fixture
 def network(tmp_path):
-    write(tmp_path, small=HEALTHY)
+    write(tmp_path, small=TWO_OFFICES)
     yield lambda *arguments: ipchain("network", *arguments, cwd=tmp_path)
     ipchain("network", "down", cwd=tmp_path)
 
@@ -51,14 +51,15 @@ def connect(folder, credentials=EM, host="127.0.0.1", office="EM"):
 
 
 @pytest.mark.parametrize(("days", "warns"), [(61, False), (60, True)])
-def test_the_warning_begins_sixty_days_ahead(network, days, warns):
+def test_the_warning_begins_sixty_days_ahead(network, tmp_path, days, warns):
+    write(tmp_path, small=ONE_OFFICE)
     up(network, "--offices", CERTIFICATE_LIFETIME=timedelta(days=days))
     status = network("status", "--quiet")
 
     assert (status.code, "ipchain network renew" in status.out) == (0, warns)
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("ending", ["CERTIFICATE_LIFETIME", "AUTHORITY_LIFETIME"])
 def test_renewal_breaks_no_connection_and_revocation_covers_old_and_new(network, tmp_path, program, ending):
     up(network, "--program", program, **{ending: timedelta(days=10)})
@@ -87,6 +88,7 @@ def test_renewal_breaks_no_connection_and_revocation_covers_old_and_new(network,
 @pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize("ending", ["CERTIFICATE_LIFETIME", "AUTHORITY_LIFETIME"])
 def test_expired_certificates_are_named_and_can_still_be_renewed(network, tmp_path, program, ending):
+    write(tmp_path, small=ONE_OFFICE)
     up(network, "--program", program, **{ending: timedelta(minutes=-1)})
     with pytest.raises(BrokerUnreachable, match=r"certificates expired on .* 'ipchain network renew --folder"):
         connect(tmp_path)

@@ -26,7 +26,7 @@ def run_ipchain(*words):
     return subprocess.run((sys.executable, "-m", "ipchain", *words), capture_output=True, text=True, check=False)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_offices_and_gateways_import_nothing_from_the_working_folder(planted):
     Path("a.ipchain.yaml").write_text(SCENARIO, encoding="utf-8")
     try:

@@ -38,13 +38,15 @@ def test_listing_examples_does_not_import_the_loader(tmp_path):
     assert "ipchain.scenario.loader" not in words
 
 
-@pytest.mark.broad
-def test_the_lists_agree_with_the_loaded_files(tmp_path):
-    for example in read_list("examples", tmp_path):
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(11)
+@pytest.mark.parametrize("offset", range(11))
+def test_the_lists_agree_with_the_loaded_files(offset, tmp_path):
+    for example in read_list("examples", tmp_path)[offset::11]:
         assert example["meaning"] == load(example["name"], allow_large=True).title
-    for needs in read_list("needs", tmp_path):
+    for needs in read_list("needs", tmp_path)[offset::11]:
         assert needs["meaning"] == NEEDS_FILES.load().examine(needs["name"])[0].title
-    for case in read_list("cases", tmp_path):
+    for case in read_list("cases", tmp_path)[offset::11]:
         scenario = load(case["name"])
         assert (case["question"], case["office"]) == (scenario.title, scenario.offices[0].code)
         assert f"{case['answer']} Source: {case['source']}".split() == scenario.description.split()

@@ -9,7 +9,7 @@ from ipchain.cli.offices.filing import parse_action
 from ipchain.errors import UsageError
 from ipchain.register_files import st96
 from ipchain.rights.actions import Assign, Decide, License, Register, Renew
-from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.cli.commands import HEALTHY, ONE_OFFICE, ipchain, write
 from tests.support.wording.sentences import mentions, wording
 
 
@@ -93,9 +93,9 @@ def test_nobody_is_there_to_ask(tmp_path, command):
     assert mentions(asked.all, "start EM", "--folder")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_office_that_dies_with_an_entry_in_hand_leads_nobody_to_enter_it_twice(tmp_path):
-    write(tmp_path, small=HEALTHY)
+    write(tmp_path, small=ONE_OFFICE)
     file = ("node", "file", "EM", "register", "right=mark-1", "kind=design", "owner=ann", "--reference", "once")
     up = ("network", "up", "small.ipchain.yaml", "--offices")
     try:

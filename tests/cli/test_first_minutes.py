@@ -37,21 +37,21 @@ def test_init_writes_a_short_scenario_with_a_question_of_its_own(tmp_path):
     assert ipchain("check", "--strict", "demo", cwd=tmp_path).code == 0
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_scenario_of_init_passes_the_strict_command_of_its_readme(tmp_path):
     ipchain("init", cwd=tmp_path)
     (command,) = re.findall(r"^\$ ipchain (.*--strict.*)", (tmp_path / "demo/README.md").read_text(), re.MULTILINE)
     assert ipchain(*shlex.split(command), cwd=tmp_path / "demo") == (0, "", "")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_command_that_init_names_opens_the_page(tmp_path, opened):
     said = ipchain("init", "my first try", cwd=tmp_path)
     assert ipchain(*shlex.split(said.out.splitlines()[-1])[2:], cwd=tmp_path).code == 0
     assert opened == [(tmp_path / "runs/my-question-1/report.html").resolve().as_uri()]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_of_several_pages_the_one_that_does_not_hold_is_opened(tmp_path, opened):
     ipchain("init", cwd=tmp_path)
     (tmp_path / "hasty.ipchain.yaml").write_text(
@@ -61,7 +61,7 @@ def test_of_several_pages_the_one_that_does_not_hold_is_opened(tmp_path, opened)
     assert [address.split("/")[-2] for address in opened] == ["hasty-1"]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_without_a_browser_the_page_is_named_and_the_exit_code_is_the_verdict(tmp_path, monkeypatch):
     monkeypatch.setattr("webbrowser.open", lambda _: False)
     ipchain("init", cwd=tmp_path)
@@ -86,7 +86,7 @@ def test_the_first_line_names_a_schema_that_is_there_and_tells_right_from_wrong(
     assert not validator.is_valid(scenario | {"variants": {"consensus": {"a": {"model": "rafft"}}}})
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_copies_share_the_schema_and_another_file_of_its_name_is_not_replaced(tmp_path):
     assert [ipchain("scenarios", "copy", name, cwd=tmp_path).code for name in ("healthy", "slow-link")] == [0, 0]
     (tmp_path / "ipchain.schema.json").write_text("mine")

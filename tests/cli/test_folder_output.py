@@ -7,7 +7,7 @@ import pytest
 from tests.support.cli.commands import BROKEN, HEALTHY, UNTESTED, ipchain, write
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_folder_has_a_row_for_each_run_and_comparison_then_the_failures(tmp_path):
     comparison = "compare: {axes: {consensus.protocol: [raft, pbft]}, seeds: 1-2}\n"
     options = HEALTHY.replace("[EM, RU, AU]", "[EM, RU, AU, JP]") + comparison

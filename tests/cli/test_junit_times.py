@@ -13,8 +13,8 @@ from ipchain.cli.app import main
     "more",
     [
         pytest.param("unknown: key", id="error"),
-        pytest.param("", id="run", marks=pytest.mark.broad),
-        pytest.param("sweep: {consensus: [raft, pbft]}\ncompare: {seeds: 1}", id="comparison", marks=pytest.mark.slow),
+        pytest.param("", id="run"),
+        pytest.param("sweep: {consensus: [raft, pbft]}\ncompare: {seeds: 1}", id="comparison"),
     ],
 )
 def test_the_times_of_the_cases_add_up_to_that_of_their_suite(more, tmp_path, monkeypatch):

@@ -375,13 +375,13 @@ def test_a_recovery_key_that_was_replaced_hands_its_power_on(network):
     assert renew(network, "EM-event-change.yaml", 400).code == 0
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_office_agrees_with_the_key_that_counts_by_now(network):
     """AU has changed its event key on the ledger, and the file has taken that in."""
     folder, secret = network / "AU" / "keys", Secret(SECRET.encode())
     old, new = (
         open_key(folder, "pacific", "AU", KeyRole.EVENT, secret),
-        create_event_key(folder, "pacific", "AU", secret),
+        create_event_key(folder, "pacific", "AU", secret, MIN_COST),
     )
     change = RotateKey("AU", KeyRole.EVENT, derive_public_key(old), derive_public_key(new))
     signed = SignedKeyChange(change, *(sign_key_change(change, "pacific", "AU", key) for key in (old, new)))

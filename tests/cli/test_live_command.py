@@ -37,7 +37,7 @@ def test_a_live_run_says_so_wherever_it_is_told_and_is_never_replaced(tmp_path):
     assert folder.exists()
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_130_an_interrupted_live_run_keeps_what_it_has(tmp_path):
     write(tmp_path, healthy=HEALTHY.replace("duration: 20 s", "duration: 1 h"))
     with subprocess.Popen(
@@ -67,7 +67,7 @@ def test_130_an_interrupted_live_run_keeps_what_it_has(tmp_path):
     assert 0 < summary["ended_at_us"] < summary["duration_us"]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_several_live_runs_begin_with_their_total_time(tmp_path):
     write(tmp_path, healthy=HEALTHY)
     said = ipchain(*LIVE, "--speed", "20", "--seeds", "1-2", cwd=tmp_path)
@@ -77,7 +77,7 @@ def test_several_live_runs_begin_with_their_total_time(tmp_path):
     assert mentions(said.out, "live", "memory, speed 20")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_run_without_duration_says_that_it_ended_because_it_had_settled(tmp_path):
     write(tmp_path, short="ipchain: 1\noffices: [EM, GB, JP]\nconsensus: raft\nload: {rate: 1/s, until: 3 s}\n")
     said = ipchain("run", "short.ipchain.yaml", "--transport", "memory", "--speed", "max", cwd=tmp_path)

@@ -18,7 +18,7 @@ INPUTS = Path(__file__).with_name("inputs")
 TEXT = "dépôt商标𠮷"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_ascii_locale_gives_json_and_accepts_any_file_name(tmp_path):
     shutil.copy(INPUTS / "json-ascii.ipchain.yaml", tmp_path / "dépôt.ipchain.yaml")
     locale = {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0"}

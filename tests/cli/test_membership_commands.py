@@ -77,7 +77,6 @@ def count_rights(output):
     return tuple(int(values[label]) for label in labels)
 
 
-@pytest.mark.broad
 def test_an_office_is_expelled_only_while_the_others_are_a_quorum_and_can_return(tmp_path):
     with start_members(tmp_path, ("AU", "EM", "RU"), observers=("GB", "JP", "KR")) as network:
         assert "ipchain node propose" in run(network, "file", "EM", "propose", "decision=admit-office", code=2)
@@ -125,7 +124,7 @@ def test_an_office_is_expelled_only_while_the_others_are_a_quorum_and_can_return
         ]
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("model", ["raft", "pbft", "tendermint", "hotstuff", "authority"])
 def test_the_network_goes_on_without_an_expelled_office_that_its_old_quorum_needed(model, tmp_path):
     with start_members(tmp_path, ("AU", "EM", "GB", "JP", "RU"), model=model) as network:

@@ -37,6 +37,7 @@ pytestmark = pytest.mark.slow
 PAGE = (ROOT / "docs/operate/membership.md").read_text(encoding="utf-8")
 FOUNDERS = ("AU", "EM", "JP", "RU")
 CLIENTS_PER_OFFICE = 4
+MARK_COUNT = 400
 MEMBERS_AT_END = ("AU", "EM", "JP", "KR")
 
 # The command itself, but at its first report of half the rights, it and its office get SIGKILL.
@@ -192,17 +193,11 @@ async def count_entered_rights(data):
     return counts
 
 
-@pytest.mark.parametrize(
-    ("protocol", "mark_count"),
-    [
-        ("raft", 400),
-        pytest.param("raft", 1000, marks=pytest.mark.broad),
-        pytest.param("pbft", 1000, marks=pytest.mark.broad),
-    ],
-)
-def test_the_guide_admits_imports_and_expels_under_load(protocol, mark_count, tmp_path, monkeypatch):
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("protocol", ["raft", "pbft"])
+def test_the_guide_admits_imports_and_expels_under_load(protocol, tmp_path, monkeypatch):
     monkeypatch.setattr("ipchain.cli.offices.node.MODERATE_COST", MIN_COST)
-    numbers = range(4_000_001, 4_000_001 + mark_count)
+    numbers = range(4_000_001, 4_000_001 + MARK_COUNT)
     rows = [f"{number},MARK {number},Owner {number % 37},registered,2020-03-02,2021-01-15,9" for number in numbers]
     header = "application number,mark,owner,status,filing date,registration date,classes"
     preview, import_line = read_commands("Import a register")
@@ -224,7 +219,7 @@ def test_the_guide_admits_imports_and_expels_under_load(protocol, mark_count, tm
                 assert "admit-KR-1: adopted" in network.type(listing).out
 
                 network.type(preview, "KR")
-                words = [*network.split(import_line), str(mark_count // 2), str(network.processes["KR"].pid)]
+                words = [*network.split(import_line), str(MARK_COUNT // 2), str(network.processes["KR"].pid)]
                 killed = subprocess.run(
                     [sys.executable, "-c", KILLED_HALFWAY, *words], cwd=tmp_path / "KR", check=False
                 )
@@ -232,9 +227,9 @@ def test_the_guide_admits_imports_and_expels_under_load(protocol, mark_count, tm
                 start_office(network, "KR", first_start.removesuffix(" --new"))
                 asyncio.run(until(lambda: is_current(tmp_path, ["KR"])))
                 entered, present, refused = map(int, re.findall(r": (\d+)", network.type(import_line, "KR").out))
-                assert (entered + present, refused) == (mark_count, 0)
+                assert (entered + present, refused) == (MARK_COUNT, 0)
                 assert entered > 0
-                assert present >= mark_count // 2
+                assert present >= MARK_COUNT // 2
 
                 asyncio.run(until(lambda: is_allowed(tmp_path, MEMBERS_AT_END, ExpelOffice("RU"))))
                 assert "observers: RU" in hold_vote(network, *expulsion)

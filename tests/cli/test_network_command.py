@@ -23,7 +23,7 @@ from ipchain.node.keys.key_file import MIN_COST
 from ipchain.node.local_network.state import BROKER, read_state
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 from ipchain.scenario.loader import load
-from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.cli.commands import HEALTHY, ONE_OFFICE, TWO_OFFICES, ipchain, write
 from tests.support.requirements import require
 from tests.support.wording.sentences import mentions
 
@@ -54,9 +54,11 @@ def lets_in(cwd, credentials, office="EM"):
     return True
 
 
-@pytest.mark.parametrize("broker", ["mosquitto", "nats"])
+@pytest.mark.sampled(2)
+@pytest.mark.parametrize("broker", ["nats", "mosquitto"])
 def test_a_network_comes_up_is_well_and_goes_down(cwd, broker):
     require(broker)
+    write(cwd, small=ONE_OFFICE)
     up = ipchain("network", "up", "small.ipchain.yaml", "--program", broker, cwd=cwd)
     assert up.code == 0, up
     assert f"small is up: {broker}" in up.out
@@ -74,7 +76,7 @@ def test_a_network_comes_up_is_well_and_goes_down(cwd, broker):
 
     down = ipchain("network", "down", cwd=cwd)
     assert down.code == 0, down
-    assert "ended: AU, EM, RU, broker" in down.out
+    assert "ended: EM, broker" in down.out
     assert not process.is_running(started)
     assert "--folder" in down.out
     after = ipchain("network", "status", cwd=cwd)
@@ -104,6 +106,7 @@ def test_a_network_comes_up_again_where_its_offices_look_for_it(cwd):
 @pytest.mark.sampled_in_ci(2)
 @pytest.mark.usefixtures("each_broker")
 def test_a_broker_that_died_is_seen_and_started_again(cwd):
+    write(cwd, small=ONE_OFFICE)
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
     process.kill(broker_of(cwd))
 
@@ -232,15 +235,16 @@ def test_a_broker_does_not_move_while_it_runs(cwd):
     assert lets_in(cwd, cwd / "network/offices/EM/credentials") is True, "its certificate has the new name"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_office_that_ends_at_once_is_quoted(cwd):
+    write(cwd, small=ONE_OFFICE)
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
-    (cwd / "network/offices/AU/keys/event.key.json").chmod(0o644)
+    (cwd / "network/offices/EM/keys/event.key.json").chmod(0o644)
 
     said = ipchain("network", "up", "--offices", cwd=cwd)
 
     assert said.code == 4, said
-    assert mentions(said.err, "AU ended", "log")
+    assert mentions(said.err, "EM ended", "log")
     assert "chmod 600" in said.err
 
 
@@ -268,12 +272,14 @@ def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch)
     assert "--new" not in shown
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("broker", "refusal"), [("mosquitto", "this certificate was revoked"), ("nats", "Not authorized")]
 )
 def test_an_office_that_was_started_by_hand_is_left_alone_and_named(cwd, broker, refusal):
     require(broker)
+    write(cwd, small=TWO_OFFICES)
     assert ipchain("network", "up", "small.ipchain.yaml", "--program", broker, cwd=cwd).code == 0
     home = cwd / "network/offices/EM"
     stolen = shutil.copytree(home / "credentials", cwd / "stolen")
@@ -289,7 +295,7 @@ def test_an_office_that_was_started_by_hand_is_left_alone_and_named(cwd, broker,
             until((home / "data/window").exists)
             up = ipchain("network", "up", "--offices", cwd=cwd)
             assert up.code == 0, up
-            assert set(read_state(cwd / "network").processes) == {BROKER, "AU", "RU"}
+            assert set(read_state(cwd / "network").processes) == {BROKER, "AU"}
 
             au = read_state(cwd / "network").processes["AU"].pid
             os.kill(au, signal.SIGSTOP)
@@ -303,7 +309,7 @@ def test_an_office_that_was_started_by_hand_is_left_alone_and_named(cwd, broker,
             until(lambda: refusal in (cwd / "EM.log").read_text())
 
             down = ipchain("network", "down", cwd=cwd)
-            assert "ended: AU, RU, broker" in down.out
+            assert "ended: AU, broker" in down.out
             assert em.poll() is None, (cwd / "EM.log").read_text()
             until(lambda: "Not started from here, and still running: EM" in ipchain("network", "down", cwd=cwd).out)
         finally:

@@ -14,7 +14,7 @@ import pytest
 
 from ipchain.node.local_network.state import read_state
 from ipchain.node.presence import is_present, mark_present
-from tests.support.cli.commands import HEALTHY, ipchain, write
+from tests.support.cli.commands import HEALTHY, ONE_OFFICE, ipchain, write
 from tests.support.requirements import require
 
 CONFINED_OFFICE = """
@@ -40,13 +40,14 @@ def status_with(code, cwd):
         time.sleep(0.5)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
-    ("folder", "program"), [("network/offices/EM", "mosquitto"), ("elsewhere", "mosquitto"), ("elsewhere", "nats")]
+    ("folder", "program"), [("elsewhere", "mosquitto"), ("network/offices/EM", "mosquitto"), ("elsewhere", "nats")]
 )
 def test_status_follows_an_office_that_was_started_by_hand(tmp_path, monkeypatch, folder, program):
     require(program)
-    write(tmp_path, small=HEALTHY.replace("[EM, RU, AU]", "[EM]"))
+    write(tmp_path, small=ONE_OFFICE)
     with monkeypatch.context() as patch:
         patch.setattr("ipchain.node.broker.certificates.CERTIFICATE_LIFETIME", timedelta(days=30))
         assert ipchain("network", "up", "small.ipchain.yaml", "--program", program, cwd=tmp_path).code == 0

@@ -60,7 +60,6 @@ def start(tmp_path):
         log.close()
 
 
-@pytest.mark.broad
 def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another(tmp_path):
     up, file, down = TYPED[:3]
     try:

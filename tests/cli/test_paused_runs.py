@@ -56,7 +56,7 @@ def test_every_cell_of_a_comparison_has_the_allowance():
     assert [cell.budget.lateness_us for cell in cells] == [MINUTE, MINUTE]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_pause_after_the_commit_leaves_a_run_over_mqtt_passing(tmp_path):
     write(tmp_path, filing=FILING)
     command = (sys.executable, "-m", "ipchain", "run", "filing.ipchain.yaml", "--transport", "mqtt")

@@ -115,7 +115,8 @@ def test_a_wrong_command_names_the_right_one(command, suggestion, folder):
     assert find_suggestion(command, folder) == suggestion
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("suggestion", sorted({suggestion for _, suggestion in WITHOUT_RUNS}))
 def test_the_suggested_command_works(suggestion, folder):
     result = ipchain(*shlex.split(suggestion), cwd=folder, IPCHAIN_JOBS="1")

@@ -48,10 +48,11 @@ def left(here):
 # ---- exit codes ----------------------------------------------------------------------------------
 
 
-@pytest.mark.broad
-def test_0_everything_holds(here):
-    said = process("run", "healthy.ipchain.yaml", cwd=here)
+@pytest.mark.slow
+def test_0_everything_holds_and_a_pipe_gets_no_colours_and_no_bar(here):
+    said = process("run", "healthy.ipchain.yaml", cwd=here, FORCE_COLOR="1")
     assert said.code == 0, said
+    assert "\x1b" not in said.out
     assert "HOLDS" in said.out
     assert "runs/healthy-5/report.html" in said.out
     assert "Reproduce: ipchain run healthy.ipchain.yaml --seed 5  # exit 0" in said.out
@@ -166,7 +167,8 @@ def interrupted(here, *words, once, kill=os.kill, number=signal.SIGINT, **change
     return running.returncode, out.read_text(encoding="utf-8"), err.read_text(encoding="utf-8")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
 def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
     code, out, err = interrupted(
@@ -183,7 +185,8 @@ def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
     assert not [path for path in (here / "runs").iterdir() if path.name.startswith(".")]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @needs_linux("the workers' CPU times in /proc")
 @pytest.mark.parametrize("kill", [os.kill, os.killpg], ids=["by a script", "by the terminal"])
 def test_130_also_with_several_processes(here, kill):
@@ -273,12 +276,6 @@ def test_quiet_says_nothing_about_what_holds(here):
     assert "one-owner" not in loud.out
 
 
-@pytest.mark.broad
-def test_a_pipe_gets_no_colours_and_no_bar(here):
-    said = process("run", "broken.ipchain.yaml", cwd=here, FORCE_COLOR="1")
-    assert "\x1b" not in said.all
-
-
 @pytest.mark.slow
 def test_escapes_in_a_title_are_shown_as_text(here):
     write(here, nasty=HEALTHY.replace("A mark is", '"\\e[2J \\u202e mark').replace("goes wrong\n", 'goes wrong"\n', 1))
@@ -335,7 +332,8 @@ def test_a_dry_run_gives_the_real_time_of_live_runs(speed, duration, hours, tmp_
     assert row["estimate"]["time_us"] == hours * 3600 * 10**6
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("traces", ["failures", "all"])
 def test_a_dry_run_estimates_the_disk_that_a_comparison_takes(traces, tmp_path):
     command = ("run", "crash-recovery", "--where", "offices=4", "--seeds", "1-2", "--trace", traces)
@@ -369,19 +367,15 @@ def test_an_override_is_kept_beside_recorded_and_reproduced(here):
     assert summary["made_from"]["overrides"] == ["consensus.heartbeat_interval=300 ms"]
 
 
-@pytest.mark.broad
-def test_seeds_make_a_folder_each_and_one_verdict(here):
-    said = ipchain("run", "healthy.ipchain.yaml", "--seeds", "1-3", "--jobs", "2", cwd=here)
-    assert said.code == 0, said
-    assert left(here) == ["healthy-1", "healthy-2", "healthy-3", "latest"]
-    assert "3 of 3 runs hold" in said.out
-    assert (here / "runs/latest").resolve().name == "healthy-3"
-
-
-@pytest.mark.broad
-def test_processes_leave_the_same_bytes_as_one_after_another(here):
+@pytest.mark.slow
+def test_seeds_make_a_folder_each_with_the_same_bytes_in_processes_as_one_after_another(here):
     ipchain("run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "1", "--runs", "one", cwd=here)
-    ipchain("run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "2", "--runs", "two", cwd=here)
+    said = ipchain("run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "2", cwd=here)
+    assert said.code == 0, said
+    assert left(here) == ["healthy-1", "healthy-2", "latest"]
+    assert "2 of 2 runs hold" in said.out
+    assert (here / "runs/latest").resolve().name == "healthy-2"
+
     for name in (
         "report.html",
         "data/dossier.json",
@@ -394,7 +388,7 @@ def test_processes_leave_the_same_bytes_as_one_after_another(here):
     ):
         for seed in (1, 2):
             assert (here / f"one/healthy-{seed}" / name).read_bytes() == (
-                here / f"two/healthy-{seed}" / name
+                here / f"runs/healthy-{seed}" / name
             ).read_bytes()
 
 
@@ -416,10 +410,11 @@ def test_traces_are_kept_as_asked(here, words, kept):
     assert (here / "runs/healthy-5/data/events.jsonl").exists() is kept
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("jobs", ["1", "2"])
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("jobs", ["2", "1"])
 def test_two_scenarios_of_one_name_get_their_folders_in_the_order_of_the_plan(here, jobs):
-    slow = LONG.replace("duration: 10 h", "duration: 10 min").replace("title: ", "title: Latency, ")
+    slow = LONG.replace("duration: 10 h", "duration: 3 min").replace("title: ", "title: Latency, ")
     for folder, text in (("x", slow), ("y", HEALTHY)):
         (here / folder).mkdir()
         write(here / folder, mine=text)
@@ -484,7 +479,7 @@ def test_a_variable_holds_several_values(here):
     assert summary["made_from"]["overrides"] == ["network.loss=1 %", "consensus.heartbeat_interval=300 ms"]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.usefixtures("unmeasured_subprocesses")
 def test_a_disk_that_fills_up_during_the_run_is_exit_4_with_the_path_and_nothing_half_written(here):
     command = f"ulimit -f 8; exec {sys.executable} -m ipchain run healthy.ipchain.yaml"

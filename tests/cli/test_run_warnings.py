@@ -57,9 +57,11 @@ def test_a_scenario_that_is_not_selected_gives_no_warning(tmp_path):
     assert list_printed_codes(str(tmp_path), tags=("chosen",)) == []
 
 
-@pytest.mark.broad
-def test_shipped_scenarios_print_no_warning():
-    assert list_printed_codes(str(SCENARIOS), allow_large=True) == []
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(7)
+@pytest.mark.parametrize("subject", sorted({file.parent.name for file in SCENARIOS.glob("*/*.ipchain.yaml")}))
+def test_shipped_scenarios_print_no_warning(subject):
+    assert list_printed_codes(str(SCENARIOS / subject), allow_large=True) == []
 
 
 @pytest.mark.slow

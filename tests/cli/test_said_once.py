@@ -136,7 +136,6 @@ def test_a_vote_precedes_its_effect_and_is_no_cause_worth_stating(report):
     assert cause["finding"] == "decides"
 
 
-@pytest.mark.broad
 def test_several_jurisdictions_make_a_list_that_no_footnote_repeats(report):
     terminal, folder = report("licence-record-matrix")
     offices = "in Japan, Australia, Brazil and the Republic of Korea"

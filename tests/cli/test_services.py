@@ -42,7 +42,6 @@ def wait_for_log(network, name, text, count=1):
         time.sleep(0.02)
 
 
-@pytest.mark.broad
 def test_sighup_is_logged_and_stops_neither_office_nor_gateway(network):
     network.start("US")
     with gateway_of(network, "US") as gateway:
@@ -56,7 +55,7 @@ def test_sighup_is_logged_and_stops_neither_office_nor_gateway(network):
     assert network.processes["US"].wait(PATIENCE_S) == 0
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("disposition", ["SIG_DFL", "SIG_IGN"], ids=["foreground", "nohup"])
 def test_closing_its_terminal_stops_an_office_cleanly_except_under_nohup(network, disposition):
     words = f"node US --consortium consortium.yaml --broker {network.broker.address} --data data --keys keys/US"
@@ -86,7 +85,6 @@ def test_systemd_restarts_a_service_that_sighup_ended_while_it_started(name):
     assert "\nRestartForceExitStatus=SIGHUP\n" in unit.partition("[Service]")[2]
 
 
-@pytest.mark.broad
 def test_a_gateway_serves_every_route_and_language_after_its_package_is_removed(network, tmp_path):
     installation = tmp_path / "installation"
     for folder in ("ipchain", "nodes"):
@@ -109,7 +107,6 @@ def test_a_gateway_serves_every_route_and_language_after_its_package_is_removed(
         assert gateway.get("/rights/mark", {"Accept": "application/xml"}).status == 200
 
 
-@pytest.mark.broad
 def test_a_backup_that_the_office_cannot_write_names_the_user_to_run_it_as(network, tmp_path, monkeypatch):
     """Root reaches the socket of another user's office, which cannot write into root's folders."""
     network.start("US")

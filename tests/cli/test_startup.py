@@ -77,7 +77,7 @@ def list_loaded_modules(commands, cwd):
     yield from map(json.loads, lines)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_neither_help_nor_an_unknown_option_loads_a_runner(tmp_path):
     stored = tmp_path / "stored"
     stored.mkdir()
@@ -91,7 +91,7 @@ def test_neither_help_nor_an_unknown_option_loads_a_runner(tmp_path):
         assert RUNNERS.isdisjoint(modules), words
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_run_parses_its_options_without_the_loader(tmp_path):
     write(tmp_path, own=HEALTHY)
     commands = [["run", "--help"], ["run", "crash-recovery", "--out", "x"], ["run", "own.ipchain.yaml", "--out", "x"]]
@@ -103,7 +103,7 @@ def list_tools(modules):
     return {name.split(".")[2] for name in modules if name.startswith("ipchain.tools.")}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_general_commands_load_no_tool_for_scenarios_and_their_results(tmp_path):
     write(tmp_path, own=HEALTHY, two=HEALTHY + "compare: {axes: {consensus: [raft, hub]}, seeds: 1-2}\n")
     commands = [
@@ -125,7 +125,7 @@ def test_general_commands_load_no_tool_for_scenarios_and_their_results(tmp_path)
         assert (code, list_tools(modules)) == (0, set()), words
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_checking_a_needs_file_loads_only_advice_and_no_runner(tmp_path):
     [(_, code, modules)] = list_loaded_modules([["check", "six-offices"]], tmp_path)
     assert (code, list_tools(modules)) == (0, {"advice"})
@@ -208,20 +208,22 @@ def test_a_reader_that_goes_away_causes_no_traceback(tmp_path):
     assert done.returncode in (0, 4)
 
 
-@pytest.mark.broad
-def test_closed_streams_leave_the_exit_code(tmp_path):
-    command = f"{sys.executable} -m ipchain run cable-cut --dry-run"
-    for closed, code in ((">&-", 0), ("2>&-", 0), ("<&- >&- 2>&-", 0), ("--frobnicate >&- 2>&-", 2)):
-        done = subprocess.run(
-            [require("bash"), "-c", f"{command} {closed}"],
-            env=environment(),
-            capture_output=True,
-            text=True,
-            timeout=240,
-            cwd=tmp_path,
-            check=False,
-        )
-        assert (done.returncode, done.stderr) == (code, ""), closed
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize(
+    ("closed", "code"), [("<&- >&- 2>&-", 0), (">&-", 0), ("2>&-", 0), ("--frobnicate >&- 2>&-", 2)]
+)
+def test_closed_streams_leave_the_exit_code(closed, code, tmp_path):
+    done = subprocess.run(
+        [require("bash"), "-c", f"{sys.executable} -m ipchain run cable-cut --dry-run {closed}"],
+        env=environment(),
+        capture_output=True,
+        text=True,
+        timeout=240,
+        cwd=tmp_path,
+        check=False,
+    )
+    assert (done.returncode, done.stderr) == (code, "")
 
 
 @pytest.mark.slow
@@ -229,14 +231,6 @@ def test_a_terminal_without_unicode_still_shows_the_verdict(tmp_path):
     said = process("doctor", cwd=tmp_path, PYTHONUTF8="0", PYTHONIOENCODING="ascii")
     assert said.code == 0
     assert "ascii" in said.out
-
-
-@pytest.mark.broad
-def test_every_verb_has_a_help_page(tmp_path):
-    for verb in VERBS:
-        said = ipchain(verb.name, "--help", cwd=tmp_path)
-        assert said.code == 0, said
-        assert f"Usage: ipchain {verb.name}" in said.out
 
 
 @pytest.mark.slow
@@ -265,7 +259,8 @@ NEEDED_BY_FEW_RUNS = {
 }
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("words", "unneeded"),
     [

@@ -134,7 +134,6 @@ def test_a_comparison_with_a_confidential_text_cites_the_lines_of_the_authors_fi
     assert [check["line"] for check in checks if check["id"] == "filed"] == [len(STORY.splitlines())]
 
 
-@pytest.mark.broad
 def test_a_dated_comparison_of_an_earlier_build_with_metrics_that_it_cannot_measure_is_reproduced(tmp_path):
     write(tmp_path, story=DATED + DATING)
     with pytest.MonkeyPatch.context() as patch:

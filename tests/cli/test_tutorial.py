@@ -131,14 +131,14 @@ def test_every_chapter_works_as_printed(tmp_path):
         follow(read_chapter(name), tmp_path)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_commands_for_working_groups_work_as_printed(tmp_path):
     follow(read_chapter("working-group"), tmp_path, "priority-outage.ipchain.yaml")
 
     assert (tmp_path / "briefing.html").exists()
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_page_on_forks_works_as_printed(tmp_path):
     follow(read_chapter("fork"), tmp_path, "fork.ipchain.yaml")
 

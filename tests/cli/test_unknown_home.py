@@ -74,7 +74,7 @@ def test_the_sale_is_accepted_and_every_report_has_the_note(tmp_path):
     assert "same trace hash" in ipchain("run", "runs/sale-1", cwd=tmp_path).out
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_note_is_given_with_several_ledgers(tmp_path):
     (shipped,) = (file for name, file in list_shipped_scenarios() if name.endswith("two-exclusive-licences"))
     file = tmp_path / "ledgers.ipchain.yaml"

@@ -31,13 +31,11 @@ def test_a_command_that_no_edit_can_correct_ends(tmp_path):
     assert "--watch" in ipchain("run", "--watch", "run.zip", cwd=tmp_path).err
 
 
-@pytest.mark.broad
 def test_after_edits_the_files_equal_those_of_a_fresh_run(tmp_path):
     measurement = watched_edits.measure(tmp_path, edits=2)
     assert measurement.passes, measurement
 
 
-@pytest.mark.broad
 def test_watching_goes_on_after_errors_and_removes_only_its_own_unedited_folders(tmp_path):
     runs = tmp_path / "runs"
     base = tmp_path / "base.ipchain.yaml"
@@ -72,7 +70,6 @@ def test_watching_goes_on_after_errors_and_removes_only_its_own_unedited_folders
     assert (exit_code, "Traceback" in output) == (130, False)
 
 
-@pytest.mark.broad
 def test_a_save_during_a_run_starts_another_and_ctrl_c_ends_one(tmp_path):
     plugin = "import pathlib, time\n\ndef act(trace):\n    {}\n    return 1\n"
     waiting_plugin = plugin.format("print('in the run', flush=True); time.sleep(100)")
@@ -84,7 +81,6 @@ def test_a_save_during_a_run_starts_another_and_ctrl_c_ends_one(tmp_path):
     assert (exit_code, "Traceback" in output) == (130, False)
 
 
-@pytest.mark.broad
 def test_open_shows_a_report_whenever_it_is_in_another_folder(tmp_path):
     failing = f"{HEALTHY}  - limit: {{metric: commit_latency, stat: median, below: 1 ms}}\n"
     (tmp_path / FILE).write_text(HEALTHY)
@@ -97,7 +93,6 @@ def test_open_shows_a_report_whenever_it_is_in_another_folder(tmp_path):
     assert opened_folders == [[], ["nova-5"], [], ["nova-6"]]
 
 
-@pytest.mark.broad
 def test_a_new_register_in_a_named_folder_and_an_edited_office_file_take_effect(tmp_path):
     # A checkout keeps the law beside the package.
     checkout, work = tmp_path / "checkout", tmp_path / "work"

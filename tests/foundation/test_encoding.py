@@ -93,7 +93,7 @@ TRANSACTIONS = st.builds(Transaction, st.text(), NUMBERS, NUMBERS, st.text(), st
 HEADERS = st.builds(Header, NUMBERS, st.binary(), st.binary(), st.binary(), NUMBERS, NUMBERS, st.binary())
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @given(st.one_of(TRANSACTIONS, HEADERS, st.builds(SignedTransaction, st.binary(), st.binary())))
 def test_every_value_comes_back_and_is_plain_messagepack_to_an_independent_decoder(value):
     raw = encode(value)

@@ -75,7 +75,7 @@ def test_the_lock_file_names_no_registry():
     assert "://" not in LOCK
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_source_archive_has_every_file_of_the_repository(tmp_path):
     command = (sys.executable, "-m", "build", "--sdist", "--no-isolation", "--outdir", tmp_path)
     subprocess.run(command, cwd=ROOT, capture_output=True, check=True)

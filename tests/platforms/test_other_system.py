@@ -5,6 +5,6 @@ import pytest
 from tests.campaigns.other_system import QUICK, differences
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_runs_comparisons_and_the_pytest_plugin_need_no_posix(tmp_path):
     assert list(differences([], tmp_path, QUICK)) == []

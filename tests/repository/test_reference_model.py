@@ -16,7 +16,6 @@ def unknown_names(text):
     return [name for name in sorted(set(re.findall(r"(?<!`)`([a-z_-]+)`", text))) if main(["explain", name]) != 0]
 
 
-@pytest.mark.broad
 def test_every_name_can_be_explained():
     assert PAGE.count("`") > 100
     assert unknown_names(PAGE) == []

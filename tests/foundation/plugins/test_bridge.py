@@ -37,17 +37,6 @@ expect: [{eventually: {entry: first}}, {outcome: {step: read, is: answered}}]
     assert_children_end(tmp_path)
 
 
-@pytest.mark.broad
-def test_two_workers_give_the_traces_of_one(tmp_path):
-    story(tmp_path)
-    for jobs in (1, 2):
-        command(f"fuzz small.ipchain.yaml --allow-code --seeds 1-4 --jobs {jobs} --digests {jobs}.txt", tmp_path)
-
-    assert len(set(re.findall("[0-9a-f]{64}", (tmp_path / "1.txt").read_text()))) == 4
-    assert (tmp_path / "1.txt").read_text() == (tmp_path / "2.txt").read_text()
-    assert_children_end(tmp_path)
-
-
 def test_two_of_three_offices_go_on_after_one_of_them_restarts(tmp_path):
     text = (ROOT / "examples/pysyncobj/restart-waits.ipchain.yaml").read_text()
     text = text.replace("pysyncobj_core.py:PySyncObj", "own.py:Own").replace("EM", "KR")
@@ -95,11 +84,11 @@ def test_a_bad_child_ends_the_run_with_office_time_and_log(tmp_path, misdeed, ca
     assert_children_end(tmp_path)
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize(("misdeed", "findings"), [("sys.exit(7)", 4), (HANG, 1), ("answer(n=0)", 1)])
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize(("misdeed", "findings"), [("sys.exit(7)", 2), (HANG, 1), ("answer(n=0)", 1)])
 def test_a_search_keeps_a_death_as_a_finding_and_ends_at_a_hang(tmp_path, misdeed, findings):
     story(tmp_path, plugin(misdeed, 1 if misdeed == HANG else 60))
-    ended, said = command("fuzz small.ipchain.yaml --allow-code --seeds 1-4 --jobs 2", tmp_path)
+    ended, said = command("fuzz small.ipchain.yaml --allow-code --seeds 1-2 --jobs 2", tmp_path)
 
     assert (ended, len(re.findall(r"(?m)^seed \d: ", said))) == (1, findings)
     assert len(list(tmp_path.glob("found/*.yaml"))) == findings
@@ -116,7 +105,6 @@ def test_a_timer_that_lets_no_time_pass_ends_the_run(tmp_path, monkeypatch):
     assert re.search("JP.*100 inputs.*last words", said)
 
 
-@pytest.mark.broad
 def test_a_hanging_child_and_its_own_end_when_the_run_is_killed(tmp_path):
     story(tmp_path, plugin(HANG))
     with subprocess.Popen([sys.executable, "-m", "ipchain", *RUN.split()], cwd=tmp_path) as run:

@@ -172,7 +172,7 @@ def test_the_remedy_for_a_missing_answer_fits_its_cause(start_child, script, end
     assert str(failure.value).endswith(ending)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_time_for_which_a_run_is_suspended_is_not_the_delay_of_its_program(tmp_path):
     # The program suspends the run for longer than its patience, and answers only after it has continued.
     suspend = (

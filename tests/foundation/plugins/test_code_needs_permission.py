@@ -133,7 +133,7 @@ def test_an_allowed_scenario_still_reads_only_its_own_folder(file, mark):
     assert not mark.exists()
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_pytest_needs_its_own_flag(mark):
     def tested(*flags):
         words = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *flags]
@@ -144,8 +144,9 @@ def test_pytest_needs_its_own_flag(mark):
     assert (tested("--ipchain-allow-code").returncode, mark.exists()) == (0, True)
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("compared", ["", COMPARED], ids=["run", "comparison"])
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("compared", [COMPARED, ""], ids=["comparison", "run"])
 def test_what_allowed_code_prints_does_not_spoil_the_json(tmp_path, compared):
     code = "print('loaded')\ndef fine(trace): print('judged')\n"
     small_in(tmp_path, "plugins:\n  fine: {check: own.py:fine}\n" + compared, code)

@@ -166,7 +166,8 @@ def test_neither_fault_excuses_an_early_acknowledgement(folder, fault):
         run(folder, fault, program=(*WRITER, "acknowledges-early")).assert_holds()
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("delay", "end", "bug", "verdict"),
     [
@@ -185,7 +186,7 @@ def test_only_a_long_stall_excuses_a_standstill_and_only_while_it_lasts(folder, 
     assert ipchain.run(path, allow_code=True).verdict == verdict
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize(("count", "verdict"), [(2, "does-not-hold"), (3, "not-tested")])
 def test_short_stalls_excuse_a_standstill_once_they_add_up_to_a_long_one(folder, count, verdict):
     stalls = ["{at: 1 s, disk: {office: all, what: stalled, delay: 100 ms}}"] * count

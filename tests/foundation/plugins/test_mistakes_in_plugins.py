@@ -92,13 +92,12 @@ def test_every_kind_of_plugin_is_told_what_is_wrong(lines, code, words, tmp_path
     assert words in refusal(tmp_path, lines, code)
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("more", ["--seeds 1-2 --jobs 2", "--transport memory --speed max", "--transport mqtt"])
 def test_the_line_comes_back_from_other_processes(more, tmp_path):
     assert "own.py:11: KeyError" in refusal(tmp_path, "consensus: own.py:Own", PROTOCOL % "yield {}[1]", more)
 
 
-@pytest.mark.broad
 def test_the_fuzzer_keeps_such_a_mistake_as_a_finding(tmp_path):
     small_in(tmp_path, "consensus: own.py:Own", PROTOCOL % "yield {}[1]")
     code, said = command("fuzz small.ipchain.yaml --allow-code --seeds 0", tmp_path)

@@ -41,7 +41,7 @@ def test_a_large_append_that_heartbeats_overtake_is_delivered(example):
     assert command("run slow-link.ipchain.yaml --allow-code", example)[0] == 0
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("seed", [880016, 880025])
 def test_schedules_with_slow_links_raise_no_alarm(example, seed):
     assert command(f"fuzz pysyncobj_core.py:PySyncObj --allow-code --seeds {seed}-{seed}", example)[0] == 0
