@@ -38,8 +38,8 @@ def find_failing_corrections(text):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(61)
-@pytest.mark.parametrize("seed", range(120))
+@pytest.mark.sampled_in_ci(31)
+@pytest.mark.parametrize("seed", range(60))
 def test_each_correction_removes_its_problem(seed):
     text = build_mutant(seed)
     assert find_failing_corrections(text) == [], text

@@ -26,7 +26,7 @@ offices:
   RU: {{}}
   AU: {{}}
 consensus: tendermint
-duration: 8 s
+duration: 5 s
 load:
   - {{register: {{kind: trade-mark}}, rate: 4 / s}}
 faults: [{fault}]
@@ -38,7 +38,7 @@ OF_ONE_LEDGER = [kind for kind in FAULT_DECLARATIONS if kind != "relay"]
 
 def scenario_with(kind):
     value = kind and write_example(kind)
-    scenario, problems = parse(SCENARIO.format(fault=kind and f"{{at: 2 s, for: 3 s, {kind}: {value}}}"), "one-fault")
+    scenario, problems = parse(SCENARIO.format(fault=kind and f"{{at: 1 s, for: 3 s, {kind}: {value}}}"), "one-fault")
     assert scenario is not None, problems
     return scenario
 
@@ -50,7 +50,7 @@ def events(result):
 
 @cache
 def healthy():
-    return events(run(scenario_with("")))
+    return events(run(scenario_with(""), measured=False))
 
 
 def test_the_lists_of_kinds_agree():
@@ -70,7 +70,7 @@ def test_every_fault_has_a_caption_in_both_languages(kind):
 @pytest.mark.parametrize("kind", OF_ONE_LEDGER)
 def test_every_fault_changes_the_run_and_counts_its_hits_if_it_can_miss(kind):
     scenario = scenario_with(kind)
-    result = run(scenario)
+    result = run(scenario, measured=False)
     assert events(result) != healthy()
     assert not result.trace.only(FaultMissed)
     assert any(type(event) is FaultHit for _, event in result.trace) == scenario.faults[0].can_miss

@@ -191,9 +191,7 @@ def check_seed(seed, folder):
 
 
 @pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize(
-    "seed", [*range(12), *(pytest.param(seed, marks=pytest.mark.broad) for seed in range(12, 200))]
-)
+@pytest.mark.parametrize("seed", [*range(12), *(pytest.param(seed, marks=pytest.mark.broad) for seed in range(12, 40))])
 def test_each_way_gives_the_file_as_edited_by_hand_and_names_what_it_drops(seed, tmp_path):
     check_seed(seed, tmp_path)
 

@@ -5,6 +5,7 @@ import re
 import sys
 from dataclasses import fields, is_dataclass
 from datetime import date
+from functools import cache
 from pathlib import Path
 from zoneinfo import available_timezones
 
@@ -74,6 +75,7 @@ def facts_in(value):
             yield from facts_in(getattr(value, field.name))
 
 
+@cache
 def listed_sources():
     return {row["source"]: row["date"] for row in csv.DictReader(SOURCES.splitlines())}
 

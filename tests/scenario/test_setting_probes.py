@@ -8,7 +8,15 @@ from ipchain.scenario.yaml.writing import format_inline_yaml, format_yaml_docume
 from tests.support.scenario.setting_probes import ABSENT, BASES, build_documents, judge, load_probe, put, read_data
 from tests.support.simulator.format_edits import KEYS
 
-FURTHER_CONTEXTS = [(name, context) for name, base in BASES.items() for context in base["contexts"][1:]]
+FURTHER_CONTEXTS_IN_CI = {
+    ("tuned", "tendermint"), ("renewing", "second"), ("failover", "second"), ("chambers", "second"), ("faulty", "hub"),
+}  # fmt: skip
+"""Bases whose first context CI leaves out."""
+FURTHER_CONTEXTS = [
+    pytest.param(name, context, marks=() if (name, context) in FURTHER_CONTEXTS_IN_CI else pytest.mark.broad)
+    for name, base in BASES.items()
+    for context in base["contexts"][1:]
+]
 
 
 def list_declared_keys(path):
@@ -72,7 +80,6 @@ def test_every_probe_has_an_effect_in_the_first_context(name):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(13)
 @pytest.mark.parametrize(("name", "context"), FURTHER_CONTEXTS)
 def test_every_probe_has_an_effect_or_is_refused_in_a_further_context(name, context):
     refusals = judge_probes(name, context)

@@ -6,7 +6,8 @@ Any key changes the size of an entry, and so the trace. These probes therefore c
 import copy
 import json
 from contextlib import suppress
-from functools import cache
+from functools import cache, lru_cache, partial
+from operator import attrgetter
 from pathlib import Path
 
 import pytest
@@ -73,26 +74,41 @@ def run_story(story):
     return ipchain.run(ipchain.load_text(json.dumps(story, indent=1)))
 
 
-def collect_legal_answers(result):
-    offers = [offer for kind in LEGAL_QUESTIONS for offer in result.ask(kind)]
+def collect_outcomes(result):
+    outcomes = [(row["right"], row["at_office"], row["outcome"], row["reason"]) for row in result.requests]
+    return outcomes, [{key: row[key] for key in row if not key.endswith("_us")} for row in result.decisions]
+
+
+def collect_answers(kind, result):
+    offers = list(result.ask(kind))
     answers = [result.ask(offer.kind, **offer.slots) for offer in offers]
-    if any(offer.kind == "priority_date" and offer.slots["right"] == "nova" for offer in offers):
+    if kind == "priority_date" and any(offer.slots["right"] == "nova" for offer in offers):
         answers.append(result.ask("priority_date", "nova", at_office="GB"))
-    return {
-        "answers": [(answer.slots, answer.value, answer.answer, answer.because) for answer in answers],
-        "outcomes": [(row["right"], row["at_office"], row["outcome"], row["reason"]) for row in result.requests],
-        "decisions": [{key: row[key] for key in row if not key.endswith("_us")} for row in result.decisions],
-    }
+    return [(answer.slots, answer.value, answer.answer, answer.because) for answer in answers]
 
 
-def collect_shown_values(result):
+def collect_captions(result):
     story = YAML(typ="base").load(result.scenario.resolved())["steps"]
-    return [(step["label"], step.get("why")) for step in story], result.ledgers, result.measurements
+    return [(step["label"], step.get("why")) for step in story]
+
+
+LEGAL_VIEWS = (collect_outcomes, *(partial(collect_answers, kind) for kind in LEGAL_QUESTIONS))
+OTHER_VIEWS = (attrgetter("ledgers"), collect_captions, attrgetter("measurements"))
+
+
+@lru_cache(maxsize=1)
+def run_unchanged(name):
+    return run_story(build_story(name))
 
 
 @cache
-def observe_unchanged(name, collect):
-    return collect(run_story(build_story(name)))
+def view_unchanged(name, view):
+    return view(run_unchanged(name))
+
+
+def differs(result, name, views):
+    """Return whether a view of the result differs from that of the unchanged story. It stops at the first."""
+    return any(view(result) != view_unchanged(name, view) for view in views)
 
 
 def list_probes(result):
@@ -143,15 +159,13 @@ def test_every_key_of_a_step_has_a_probe():
 @pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(("name", "probe", "value"), list_probes("changes"))
 def test_a_value_changes_a_legal_answer(name, probe, value):
-    answers = collect_legal_answers(run_story(apply_probe(name, probe, value)))
-    assert answers != observe_unchanged(name, collect_legal_answers)
+    assert differs(run_story(apply_probe(name, probe, value)), name, LEGAL_VIEWS)
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "probe", "value"), list_probes("shown"))
 def test_a_value_without_legal_effect_is_shown(name, probe, value):
-    values = collect_shown_values(run_story(apply_probe(name, probe, value)))
-    assert values != observe_unchanged(name, collect_shown_values)
+    assert differs(run_story(apply_probe(name, probe, value)), name, OTHER_VIEWS)
 
 
 @pytest.mark.parametrize(("name", "probe", "value"), list_probes("refused"))
@@ -169,14 +183,13 @@ def test_a_pointless_value_is_refused_at_its_line(name, probe, value):
 @pytest.mark.parametrize(("name", "probe", "value"), list_subject_probes())
 def test_another_right_or_office_changes_a_legal_answer_or_is_refused(name, probe, value):
     with suppress(ScenarioError):
-        answers = collect_legal_answers(run_story(apply_probe(name, probe, value)))
-        assert answers != observe_unchanged(name, collect_legal_answers)
+        assert differs(run_story(apply_probe(name, probe, value)), name, LEGAL_VIEWS)
 
 
 @pytest.mark.slow
 def test_the_comparison_misses_a_value_that_only_changes_the_entry():
     """Otherwise every probe would pass."""
     result = run_story(apply_probe("filing", "file.documents", ["a long description " * 20]))
-    assert collect_legal_answers(result) == observe_unchanged("filing", collect_legal_answers)
-    assert collect_shown_values(result) != observe_unchanged("filing", collect_shown_values)
-    assert collect_shown_values(run_story(build_story("filing"))) == observe_unchanged("filing", collect_shown_values)
+    assert not differs(result, "filing", LEGAL_VIEWS)
+    assert differs(result, "filing", OTHER_VIEWS)
+    assert not differs(run_story(build_story("filing")), "filing", OTHER_VIEWS)

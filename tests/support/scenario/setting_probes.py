@@ -15,6 +15,7 @@ from ipchain.scenario.loader import load
 from ipchain.scenario.settings import strip_positions
 from ipchain.scenario.yaml.tree import read_tree
 from ipchain.scenario.yaml.writing import format_yaml_document
+from ipchain.simulator import runner
 
 FOLDER = Path(__file__).parents[2] / "scenario" / "setting_probes"
 FILES = {path.name: path.read_bytes() for path in FOLDER.iterdir() if path.is_file()}
@@ -113,8 +114,21 @@ def load_probe(text, files=None, overrides=()):
     return ipchain.Scenario(load(source, overrides=overrides, code=CodeAccess(allows_all=True)))
 
 
+def list_events(result):
+    return [(now, type(event).__name__) for part in (result, *result.parts.values()) for now, event in part.trace]
+
+
 @cache
-def observe(text):
+def observe_events(text):
+    """Hash the kinds and times of a run's events. None stands for a comparison, which keeps no events."""
+    scenario = load_probe(text).value
+    if scenario.compare:
+        return None
+    return hash(tuple(list_events(runner.run(scenario, measured=False, judges_unexpected=False))))
+
+
+@cache
+def observe_results(text):
     """Hash what users see of a run. Its own hashes are left out, since they may change although nothing else does."""
     scenario = load_probe(text)
     if scenario.cells:
@@ -122,18 +136,21 @@ def observe(text):
     result = ipchain.run(scenario)
     runs = [result, *result.parts.values()]
     metrics = [(metric.name, metric.stats, metric.detail) for run in runs for metric in run.measurements]
-    events = [(now, type(event).__name__) for run in runs for now, event in run.trace]
-    return hash(repr((metrics, events, list(result.requests), list(result.decisions))))
+    return hash(repr((metrics, list_events(result), list(result.requests), list(result.decisions))))
 
 
 def judge(name, context, path, probe):
     """Return `effective`, `no effect`, or `refused` with the errors. A warning excuses nothing."""
-    observations = set()
+    texts = []
     for document in build_documents(name, path, probe):
         CONTEXTS[context](document)
-        try:
-            observations.add(observe(format_yaml_document(document)))
-        except ScenarioError as error:
-            errors = [f"{problem.code} {problem.message}" for problem in error.problems if problem.severity == "error"]
-            return f"refused: {'; '.join(errors)}"
-    return "effective" if len(observations) == 2 else "no effect"
+        texts.append(format_yaml_document(document))
+
+    first, second = texts
+    try:
+        # Most values change the events, which spares the work of measuring.
+        is_effective = any(observe(first) != observe(second) for observe in (observe_events, observe_results))
+    except ScenarioError as error:
+        errors = [f"{problem.code} {problem.message}" for problem in error.problems if problem.severity == "error"]
+        return f"refused: {'; '.join(errors)}"
+    return "effective" if is_effective else "no effect"
