@@ -18,7 +18,7 @@ def list_flags(case):
     return [flag.partition(":")[0] for flag in flags]
 
 
-@pytest.mark.sampled_in_ci(7)
+@pytest.mark.sampled_in_ci(19)
 @pytest.mark.parametrize("number", range(len(healthy_sweep.list_cases())))
 def test_a_healthy_network_is_quiet(number):
     judgement = healthy_sweep.judge(healthy_sweep.list_cases()[number])

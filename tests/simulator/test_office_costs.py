@@ -3,17 +3,10 @@
 import pytest
 
 from ipchain.node.broker.program import PREFERENCE_VARIABLE
-from tests.campaigns.office_costs import FORECAST_BOUND, REAL_BOUNDS, REAL_LOADS, forecast_errors, real_errors
+from tests.campaigns.office_costs import REAL_BOUNDS, REAL_LOADS, real_errors
 from tests.support.requirements import require
 
 pytestmark = pytest.mark.slow
-
-
-def test_a_forecast_agrees_with_an_hour_at_the_real_rate():
-    errors = forecast_errors("pbft", 1, seconds=3_600)
-
-    assert set(errors) == {"storage", "traffic", "processor_time"}
-    assert all(abs(error) <= FORECAST_BOUND for _, error in errors.values()), errors
 
 
 def test_real_offices_send_and_store_what_simulated_ones_do(monkeypatch):

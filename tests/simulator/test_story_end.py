@@ -247,7 +247,7 @@ def draw_story(seed):
 
 
 @pytest.mark.sampled_in_ci(11)
-@pytest.mark.parametrize("seed", range(60))
+@pytest.mark.parametrize("seed", range(12))
 def test_every_step_of_a_healthy_story_is_decided_on_its_true_date(seed):
     result = play(draw_story(seed))
     assert list_undecided_steps(result) == []

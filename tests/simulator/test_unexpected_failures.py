@@ -255,13 +255,13 @@ BY_PROTOCOL = LOAD_STALL.replace("consensus: pbft\n", "").replace("[EM, GB, JP, 
 
 def test_a_comparison_fails_the_option_that_stalls_until_its_line_is_pasted(tmp_path):
     write_scenario(tmp_path, BY_PROTOCOL)
-    output = commands.ipchain("run", "story.ipchain.yaml", "--json", cwd=tmp_path)
+    output = commands.ipchain("run", "story.ipchain.yaml", "--jobs", "1", "--json", cwd=tmp_path)
     summary = json.loads(output.out)
     assert (output.code, [cell["verdict"] for cell in summary["cells"]]) == (3, ["holds", "not-tested"])
 
     (check,) = (check for check in summary["checks"] if check["id"] in UNEXPECTED_FAILURES)
     write_scenario(tmp_path, BY_PROTOCOL, read_suggestions(check["cells"][0]["example"]))
-    assert commands.ipchain("run", "story.ipchain.yaml", cwd=tmp_path).code == 0
+    assert commands.ipchain("run", "story.ipchain.yaml", "--jobs", "1", cwd=tmp_path).code == 0
 
 
 @pytest.mark.parametrize(
@@ -274,7 +274,7 @@ def test_a_comparison_fails_the_option_that_stalls_until_its_line_is_pasted(tmp_
 )
 def test_a_comparison_that_measures_stalls_passes(tmp_path, text, expectations):
     write_scenario(tmp_path, text, expectations)
-    output = commands.ipchain("run", "story.ipchain.yaml", "--json", cwd=tmp_path)
+    output = commands.ipchain("run", "story.ipchain.yaml", "--jobs", "1", "--json", cwd=tmp_path)
 
     assert output.code == 0
     assert any(cell["stalled"] for cell in json.loads(output.out)["cells"])

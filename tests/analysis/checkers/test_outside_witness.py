@@ -89,6 +89,7 @@ def test_a_joint_rewrite_is_noticed_at_the_next_look(model):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("model", MODELS)
 def test_the_chance_of_noticing_is_the_age_over_the_time_between_looks(model):
     """The run is shifted against the looks, in 200 phases."""

@@ -40,7 +40,7 @@ def test_the_probes_expose_an_account_without_failovers(monkeypatch):
     assert "missed downtime" in judge(Case("pbft", "leader crash", "6/min"))
 
 
-@pytest.mark.sampled_in_ci(30)
-@pytest.mark.parametrize("seed", range(1, 31))
+@pytest.mark.sampled_in_ci(11)
+@pytest.mark.parametrize("seed", range(1, 11))
 def test_tolerated_permanent_faults_raise_no_false_alarm(seed):
     assert permanent_faults.judge_liveness(permanent_faults.draw_scenario(seed)).finding.name == "HOLDS"

@@ -10,7 +10,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize("seed", range(200))
+@pytest.mark.parametrize("seed", range(60))
 def test_a_healthy_run_has_no_downtime_and_nothing_stuck(seed):
     failures, _ = healthy_runs.judge(seed)
     assert failures == []

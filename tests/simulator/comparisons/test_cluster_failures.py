@@ -83,10 +83,16 @@ def test_a_comparison_resumes_after_the_loss_of_a_machine(machine, reason, start
         victim.kill()
 
     with pytest.raises(ComputerError, match=reason):
-        compare(small(), where=WorkerPool(scheduler=address), cache=RunCache(tmp_path / "cache"), progress=kill)
+        compare(
+            small(),
+            seeds=[1, 2],
+            where=WorkerPool(scheduler=address),
+            cache=RunCache(tmp_path / "cache"),
+            progress=kill,
+        )
     assert "Traceback" not in caplog.text
 
-    resumed = compare(small(), where=WorkerPool(1), cache=RunCache(tmp_path / "cache"))
+    resumed = compare(small(), seeds=[1, 2], where=WorkerPool(1), cache=RunCache(tmp_path / "cache"))
     assert len(resumed.runs) - resumed.new_run_count == len(finished_runs) > 0
 
 

@@ -230,6 +230,7 @@ HEALTHY = {
 }
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.sampled(30)
 @pytest.mark.parametrize("model", MODELS)
 @pytest.mark.parametrize("case", HEALTHY)

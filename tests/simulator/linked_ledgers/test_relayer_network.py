@@ -1,5 +1,7 @@
 """Relayers use the same network as the offices: its loss, jitter, bandwidth, routes and faults."""
 
+from functools import cache
+
 import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
@@ -45,6 +47,11 @@ def find_arrival_us(result):
     return next((at_us for at_us, event in result.trace.only(ProofCarried) if event.ledger == "east"), None)
 
 
+@cache
+def find_usual_arrival_us(seed):
+    return find_arrival_us(simulate(seed))
+
+
 def find_delivery_verdict(result):
     return next(verdict.finding for verdict in result.verdicts if verdict.id == "nothing-lost-between")
 
@@ -87,7 +94,7 @@ def test_a_packet_crosses_a_poor_network_later(setting):
     seeds = [f"seed={seed}" for seed in (1, 2, 3)]
     results = [simulate(seed, setting) for seed in seeds]
 
-    assert sum(map(find_arrival_us, results)) > sum(find_arrival_us(simulate(seed)) for seed in seeds) + SECOND
+    assert sum(map(find_arrival_us, results)) > sum(map(find_usual_arrival_us, seeds)) + SECOND
     assert {find_delivery_verdict(result) for result in results} == {Finding.HOLDS}
 
 

@@ -109,7 +109,7 @@ def stop_if_unnoticed(now):
         raise StopRun("completed")
 
 
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(9)
 @pytest.mark.usefixtures("each_broker")
 @pytest.mark.parametrize(("victim", "who"), [("broker", "the broker"), ("office", "(EM|JP|US)")])
 @pytest.mark.parametrize(
