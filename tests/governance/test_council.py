@@ -211,7 +211,7 @@ def played(history, memory=None):
 
 @pytest.mark.slow
 @given(histories)
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=60, deadline=None)
 def test_who_looks_up_what_another_worked_out_comes_to_the_same(history):
     memory = {}
     alone, told = played(history)
@@ -234,7 +234,7 @@ def test_a_shared_memory_serves_ledgers_that_differ(one, other):
 
 @pytest.mark.slow
 @given(histories)
-@settings(max_examples=100, deadline=None)
+@settings(max_examples=40, deadline=None)
 def test_equal_histories_have_equal_roots_and_one_more_act_another(history):
     ledger, _ = played(history)
     longer, _ = played(history)

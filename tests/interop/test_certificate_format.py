@@ -204,12 +204,13 @@ def test_no_honest_extract_of_a_random_scenario_is_refused(seed):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(5)
-@pytest.mark.parametrize("seed", range(49, 54))
-def test_no_office_issues_a_refused_certificate_of_a_division(seed):
-    for scenario in draw_divided_scenarios(seed):
-        counts, refused = check_extracts(scenario)
-        assert (counts["assign"] > 0, refused) == (True, [])
+@pytest.mark.sampled_in_ci(7)
+@pytest.mark.parametrize("variant", range(6))
+@pytest.mark.parametrize("seed", [49, 50])
+def test_no_office_issues_a_refused_certificate_of_a_division(seed, variant):
+    counts, refused = check_extracts(list(draw_divided_scenarios(seed))[variant])
+
+    assert (counts["assign"] > 0, refused) == (True, [])
 
 
 @pytest.mark.slow

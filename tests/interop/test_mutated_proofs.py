@@ -8,6 +8,7 @@ from tests.campaigns.mutated_proofs import ACCEPTED, verdicts
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("seed", [0, 1, 2, 3, 4, 7, 11, 19])
 def test_no_mutated_proof_is_accepted(seed):
     found = verdicts(seed)

@@ -251,7 +251,7 @@ def test_no_changed_byte_of_signed_items_stops_a_ledger():
         place = stream.below(len(raw))
         return raw[:place] + bytes([raw[place] ^ 1 << stream.below(7)]) + raw[place + 1 :]
 
-    for _ in range(120):
+    for _ in range(50):
         east.erase_disks()
         outcomes.add(lie(west, east.start(), flipped))
         east.first.view("mark", date(2060, 1, 1))

@@ -46,6 +46,7 @@ def test_a_flag_for_radioactive_goods_is_a_note(tmp_path, capsys, monkeypatch):
 
 
 @pytest.mark.sampled(8)
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize(
     ("name", "values"),

@@ -53,6 +53,7 @@ def answer(refused, names):
 
 
 @pytest.mark.sampled(56)
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize(("cell", "separator"), UNCLEAR)
 def test_unclear_owners_refuse_their_record_until_they_are_named(form, cell, separator):

@@ -92,6 +92,7 @@ def write_table(rights):
 
 
 @pytest.mark.sampled(40)
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("seed", range(40))
 def test_random_readings_come_back_equal_from_a_spreadsheet(seed):
     rng = random.Random(seed)

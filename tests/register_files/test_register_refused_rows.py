@@ -76,6 +76,7 @@ def test_a_refused_record_is_refused_again_until_its_cell_is_corrected(heading, 
 
 
 @pytest.mark.sampled(8)
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("seed", range(24))
 def test_a_record_with_random_mistakes_is_imported_only_after_the_last_correction(seed):
     rng = random.Random(seed)

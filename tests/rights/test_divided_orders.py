@@ -32,6 +32,7 @@ def test_an_insolvency_passes_over_a_division_that_has_it_and_one_of_another_own
     Story(*TWO_CLASSES[:3], INSOLVENCY, step("assign", "GB", "from: bob, to: cy, part_of: [25]"), mode=mode)
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize(
     ("steps", "details", "renamed"),
@@ -82,6 +83,7 @@ def test_a_new_name_at_wipo_reaches_the_only_division_with_designations(mode):
     assert [len(right.name_changes) for right in walk_family("luna", story.registers.right)] == [1, 1]
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize(("verb", "details"), [("freeze", ""), ("seize", "by: bank"), ("record", "new_name: Anna")])
 def test_an_act_about_an_owner_reaches_its_only_live_division(mode, verb, details):

@@ -26,6 +26,7 @@ def list_shares(story, party, office):
     return {holding.title.share_of(party) for holding in story.list_holdings(office)}
 
 
+@pytest.mark.sampled_in_ci(3)
 @SCOPES
 def test_a_refiled_sale_passes_its_share_once(scope, division, mode):
     sale = f"{HALF}, {DAY}{scope}"
@@ -41,6 +42,7 @@ def test_a_refiled_sale_passes_its_share_once(scope, division, mode):
     assert list_shares(story, "cy", "GB") == list_shares(story, "cy", "JP") == {Fraction(1, 2)}
 
 
+@pytest.mark.sampled_in_ci(3)
 @SCOPES
 @pytest.mark.parametrize("offices", [(), ("JP",)], ids=["one entry", "two entries"])
 def test_a_sale_back_of_the_same_day_separates_a_refiled_sale_from_the_next(offices, scope, division, mode):

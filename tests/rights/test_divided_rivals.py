@@ -49,6 +49,7 @@ def test_notice_of_a_licence_outlasts_its_further_recordal_for_another_territory
     assert not has_effect(story, "s9", "GB")
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("office", ["GB", "EM"])
 def test_a_licence_of_several_divisions_competes_with_their_later_sale(mode, office):

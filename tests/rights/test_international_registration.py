@@ -82,6 +82,7 @@ def shows(offices, details, right="m"):
     return at_end(f"at_offices: [{offices}], {details}", right)
 
 
+@pytest.mark.sampled_in_ci(3)
 @ON_ALL_LEDGERS
 @pytest.mark.parametrize("designated", ["IB, EM, CH", "EM, CH"])
 def test_a_class_that_is_cancelled_at_wipo_leaves_present_and_later_designations(more, designated):
@@ -104,6 +105,7 @@ def test_a_cancellation_of_all_classes_needs_no_part_at_wipo():
     holds(steps, shows("EM, CH", "status: surrendered"), shows("GB", "status: registered"))
 
 
+@pytest.mark.sampled_in_ci(3)
 @ON_ALL_LEDGERS
 @pytest.mark.parametrize("office", ["IB", "GB"])
 def test_a_designation_ends_with_its_last_class(more, office):
@@ -191,6 +193,7 @@ OPPOSED = [filed("GB"), designate(), "jump: 2026-03-02", opposed(), opposed("CH"
 LATER = ["jump: 2028-06-01", act("use", "by: a", "EM")]
 
 
+@pytest.mark.sampled_in_ci(3)
 @ON_ALL_LEDGERS
 @pytest.mark.parametrize(
     "losses", [[cancel([25], "EM"), cancel([25], "CH")], [cancel([25])], [cancel([25], "GB")]], ids=["own", "IB", "GB"]

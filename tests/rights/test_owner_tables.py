@@ -8,6 +8,7 @@ from tests.campaigns.owner_tables import find_differences
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("family", "seed", "mode"),
     [

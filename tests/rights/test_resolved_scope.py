@@ -242,6 +242,7 @@ def test_a_right_that_has_crossed_a_link_needs_a_request_for_each_division(tmp_p
     assert result.ok
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("reason", ["frozen", "seized"])
 @pytest.mark.parametrize("verb", ["license", "assign"])
@@ -393,6 +394,7 @@ def test_a_further_recordal_of_a_sale_back_does_not_undo_a_later_sale(classes, m
     assert contracts["s5"] == contracts["s3"] != contracts["s1"]
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("sold_office", ["GB", "EM"])
 @pytest.mark.parametrize("is_stated_abroad", [False, True])

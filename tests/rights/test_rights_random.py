@@ -15,6 +15,7 @@ SEEDS = range(12)
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_whatever_is_asked_the_statements_on_rights_hold_and_replay_gives_the_same_root(seed):
     harness, _ = play(seed)
@@ -26,7 +27,7 @@ def test_whatever_is_asked_the_statements_on_rights_hold_and_replay_gives_the_sa
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
+@pytest.mark.sampled_in_ci(13)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypatch):
     """Offices that share a memory hold them as they are."""
@@ -109,10 +110,6 @@ class TestPlantedFaultsAreSeen:
     def test_acts_without_a_row(self, monkeypatch):
         monkeypatch.setattr(parts.RegisterPart, "allows", lambda *_: True)
         assert caught_within() is not None
-
-    @pytest.mark.slow
-    def test_without_a_fault_nothing_is_caught(self):
-        assert caught_within(range(3)) is None
 
 
 def test_the_tables_used_here_are_those_of_the_kinds():

@@ -21,6 +21,7 @@ def pledge_late(office):
     return {"id": "licence", "pledge": terms}
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("grant", [license_late, pledge_late])
 @pytest.mark.parametrize(("office", "right"), [("EM", MARK), ("GB", MARK), ("GB", PATENT)])
 def test_a_dealing_that_binds_no_owner_is_not_effective_in_any_output(office, right, grant):

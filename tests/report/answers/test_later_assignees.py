@@ -145,6 +145,7 @@ def draw_dealings(seed):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("seed", range(1, 21))
 def test_the_oracle_contradicts_no_claim_on_drawn_assignments(seed):
     assert find_falsehoods(draw_dealings(seed), legal_effect="licence") == []

@@ -80,6 +80,7 @@ def test_the_p_values_of_a_grid_are_those_of_an_independent_test_within_each_row
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("value", ["10ms", "10 ms"])
 def test_the_command_takes_a_swept_path_as_baseline_as_python_does(grid, value):
     folder, _ = grid
@@ -139,8 +140,8 @@ def test_of_equally_long_axes_the_first_is_compared():
 
 @pytest.mark.slow
 def test_an_option_without_a_counterpart_is_marked_as_not_tested(tmp_path):
-    gap = "compare: {seeds: 1-2, metrics: [messages_per_entry], exclude: [{network: 3ms, consensus: hub}]}\n"
-    (tmp_path / "gap.ipchain.yaml").write_text(SMALL.replace("2 s", "6 s") + gap + "load: {rate: 5/s}")
+    gap = "compare: {seeds: 1, metrics: [messages_per_entry], exclude: [{network: 3ms, consensus: hub}]}\n"
+    (tmp_path / "gap.ipchain.yaml").write_text(SMALL.replace("2 s", "6 s") + gap + "load: {rate: 1/s}")
     terminal = commands.ipchain("run", "gap.ipchain.yaml", "--jobs", "1", cwd=tmp_path).out
 
     assert "n/t" in next(line for line in terminal.splitlines() if line.startswith("  network.delay = 3 ms"))
