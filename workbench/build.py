@@ -63,6 +63,10 @@ UNUSED = re.compile(
 commands and live offices use, and of the standard library: development tools, modules that are built in, and those for
 Windows, mail, servers and other formats."""
 
+BEST_LEVEL = 22
+QUICK_LEVEL = 3
+"""Levels of Zstandard. The best takes half a minute, which a build of only some questions is spared."""
+
 Make = Callable[[Path], None]
 """Writes a part into an empty folder."""
 
@@ -71,7 +75,7 @@ def main() -> None:
     """Make the parts on all processors, and put them together."""
     parser = argparse.ArgumentParser(description="Build the workbench into dist/.")
     parser.add_argument("--seeds", type=int, default=0, help="the most seeds of a comparison; 0: all, and all switches")
-    parser.add_argument("--only", default="", metavar="NAMES", help="play only these questions, such as cable-cut")
+    parser.add_argument("--only", default="", metavar="NAMES", help="play only these questions; compress less")
     parser.add_argument("--no-python", action="store_true", help="keep the browser's Python of an earlier build")
     options = parser.parse_args()
     only = set(filter(None, options.only.split(",")))
@@ -96,10 +100,14 @@ def main() -> None:
 def _parts(seeds: int, only: set[str]) -> dict[str, tuple[Path, Make]]:
     """By name, the folder of each part and what makes it. The slowest come first."""
     python = _digest(MODULES / "pyodide" / "package.json", *sorted(RUNTIME.glob("*.mjs")), HERE / "build.py")
+    level = QUICK_LEVEL if only else BEST_LEVEL
     package = _digest(*(ROOT / name for name in ("ipchain", "nodes", "scenarios", "cases", "pyproject.toml")))
     parts: dict[str, tuple[str, Make]] = {
-        "ipchain": (python + package, _ipchain),
-        "libraries": (python + _digest(RUNTIME / "wheels.txt", RUNTIME / "nacl"), _libraries),
+        "ipchain": (python + package + str(level), partial(_ipchain, level)),
+        "libraries": (
+            python + _digest(RUNTIME / "wheels.txt", RUNTIME / "nacl") + str(level),
+            partial(_libraries, level),
+        ),
         "stdlib": (python, _stdlib),
         "harmonisation": (package, front.save_harmonisation_table),
     }
@@ -139,21 +147,21 @@ def _made(folder: Path, make: Make) -> Path:
 # ---- Python for the browser ---------------------------------------------------------------------
 
 
-def _ipchain(folder: Path) -> None:
+def _ipchain(level: int, folder: Path) -> None:
     with TemporaryDirectory() as work:
         subprocess.run((*PIP, "wheel", "--no-deps", "--wheel-dir", work, ROOT), check=True)
         unpacked = _compiled(Path(work).glob("*.whl"), Path(work, "ipchain"))
         (unpacked / "ipchain" / RECORDED_DIGEST).write_text(code_sha256(), encoding="ascii")
-        _pack(unpacked, folder / "ipchain.bin")
+        _pack(unpacked, folder / "ipchain.bin", level)
 
 
-def _libraries(folder: Path) -> None:
+def _libraries(level: int, folder: Path) -> None:
     with TemporaryDirectory() as work:
         locked = ("--no-deps", "--require-hashes", "--requirement", RUNTIME / "wheels.txt")
         subprocess.run((*PIP, "download", *locked, *FOR_THE_BROWSER, "--dest", work), check=True)
         unpacked = Path(work, "libraries")
         shutil.copytree(RUNTIME / "nacl", unpacked / "nacl", ignore=shutil.ignore_patterns("__pycache__"))
-        _pack(_compiled(Path(work).glob("*.whl"), unpacked), folder / "libraries.bin")
+        _pack(_compiled(Path(work).glob("*.whl"), unpacked), folder / "libraries.bin", level)
         for about in unpacked.glob("*.dist-info"):
             _licence(about.stem, about.rglob("LICEN[CS]E*"), folder / "licences")
 
@@ -174,7 +182,7 @@ def _compiled(archives: Iterable[Path], folder: Path) -> Path:
     return folder
 
 
-def _pack(folder: Path, target: Path) -> None:
+def _pack(folder: Path, target: Path, level: int) -> None:
     """A line with the names and sizes of the files, then their contents, all in one Zstandard frame.
 
     The worker unpacks that much faster than Python does a zip. With gzip, the archives would be 2 MB larger.
@@ -182,7 +190,7 @@ def _pack(folder: Path, target: Path) -> None:
     contents = {file.relative_to(folder).as_posix(): file.read_bytes() for file in _files(folder)}
     index = json.dumps([(name, len(content)) for name, content in contents.items()])
     options: dict[int, int] = {
-        zstd.CompressionParameter.compression_level: 22,
+        zstd.CompressionParameter.compression_level: level,
         zstd.CompressionParameter.checksum_flag: 1,
     }
     target.write_bytes(zstd.compress(b"".join((index.encode(), b"\n", *contents.values())), options=options))

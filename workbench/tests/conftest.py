@@ -1,4 +1,4 @@
-"""One browser and one page for each process, because Python takes seconds to start in it."""
+"""One browser and two pages for each process: Python takes ten seconds to start in a page, and a new page one."""
 
 import pytest
 
@@ -43,3 +43,25 @@ def page(watched):
 @pytest.fixture
 def user(page):
     return Mouse(page)
+
+
+@pytest.fixture(scope="session")
+def reader_page(browser, address):
+    context = browser.new_context()
+    context.add_init_script("delete globalThis.WebAssembly")
+    page = context.new_page()
+    page.goto(address)
+    return page
+
+
+@pytest.fixture
+def without_python(reader_page, address):
+    """A user on a newly loaded front page, whose browser runs nothing. That makes an edit cheap."""
+    user = Mouse(reader_page)
+    reader_page.goto(f"{address}licences.html")  # the workbench may store an edit as it is left
+    user.run("() => { localStorage.clear(); sessionStorage.clear(); }")
+    reader_page.set_viewport_size(DESK)
+    reader_page.emulate_media(color_scheme="light")
+    reader_page.goto(address)
+    user.see(".front")
+    return user

@@ -1,11 +1,10 @@
 """An edited comparison runs with one seed, and with all of them at the press of a button."""
 
 import re
-import subprocess
-import sys
 
 import pytest
 
+from tests.support.cli.commands import ipchain
 from tests.support.workbench.checks import downloaded
 from tests.support.workbench.tasks import open_link
 
@@ -66,9 +65,9 @@ def running(user):
     return user
 
 
-def test_all_seeds_give_the_report_of_the_command_line(user, tmp_path):
+def test_all_seeds_give_the_report_of_the_command_line_and_do_not_run_again_after_undo(user, tmp_path):
     (tmp_path / "theirs.ipchain.yaml").write_text(VOTES, encoding="utf-8")
-    subprocess.run([sys.executable, "-m", "ipchain", "run", "theirs.ipchain.yaml"], cwd=tmp_path, check=True)
+    assert ipchain("run", "theirs.ipchain.yaml", "--jobs", "1", cwd=tmp_path).code == 0
     native = read_tables((tmp_path / "runs/theirs/report.html").read_text(encoding="utf-8"))
     open_link(user, VOTES)
     assert count_seeds(user) == (1, 4)
@@ -76,18 +75,22 @@ def test_all_seeds_give_the_report_of_the_command_line(user, tmp_path):
     user.press(word(user, "run-all-seeds"))
     user.wait("() => !document.querySelector('.all-seeds')")
     assert count_seeds(user) == (4, 4)
-    user.type("turnout", "100 %")
-    user.answer()
+    for turnout in ("100 %", "80 %"):  # Python remembers two results
+        user.type("turnout", turnout)
+        user.answer()
     assert count_seeds(user) == (1, 4)
+    user.press("Undo")
     user.press("Undo")
     assert count_seeds(user) == (4, 4)
 
+    user.run(COUNT_REPORT_RUNS)
     user.press("Save")
     _, saved = downloaded(user, word(user, "save-page"))
     assert native
     assert read_tables(saved) == native
     user.press("Report")
     assert "--seeds 1-4" in user.page.frame_locator(".page iframe").locator(".command").text_content()
+    assert user.run("() => globalThis.reportRuns") == 0
 
 
 def test_a_reload_keeps_the_table_and_the_report_until_the_scenario_is_removed(user):
@@ -109,13 +112,6 @@ def test_a_reload_keeps_the_table_and_the_report_until_the_scenario_is_removed(u
     assert "Two voting rules" not in user.run("() => JSON.stringify(sessionStorage)")
 
 
-def test_stopping_keeps_the_answer_of_one_seed(running):
-    running.press(word(running, "stop"))
-
-    assert word(running, "stopped") in running.see(".status.wrong")
-    assert count_seeds(running) == (1, 900)
-
-
 def test_an_edit_ends_the_run_and_gets_its_own_answer(running):
     before = running.read(".comparison")
     running.type("turnout", "100 %")
@@ -124,22 +120,6 @@ def test_an_edit_ends_the_run_and_gets_its_own_answer(running):
     assert running.read(".comparison") != before
     assert count_seeds(running) == (1, 900)
     assert running.page.locator(".status progress").count() == 0
-
-
-def test_the_report_of_an_earlier_result_does_not_run_its_seeds_again(user):
-    open_link(user, VOTES)
-    user.press(word(user, "run-all-seeds"))
-    user.wait("() => !document.querySelector('.all-seeds')")
-    for turnout in ("100 %", "80 %"):  # Python remembers two results
-        user.type("turnout", turnout)
-        user.answer()
-    user.press("Undo")
-    user.press("Undo")
-    user.run(COUNT_REPORT_RUNS)
-    user.press("Report")
-
-    assert "--seeds 1-4" in user.page.frame_locator(".page iframe").locator(".command").text_content()
-    assert user.run("() => globalThis.reportRuns") == 0
 
 
 def test_the_seeds_go_on_until_another_scenario_has_to_run(running):
@@ -157,10 +137,12 @@ def test_the_seeds_go_on_until_another_scenario_has_to_run(running):
     assert word(running, "stopped") in running.see(".status.wrong")
 
 
-def test_an_edit_while_python_starts_does_not_wait_for_all_seeds(running):
+def test_stopping_keeps_one_seed_and_an_edit_while_python_starts_does_not_wait_for_all(running):
     running.press(word(running, "stop"))
+    assert word(running, "stopped") in running.see(".status.wrong")
+    assert count_seeds(running) == (1, 900)
+
     running.press(word(running, "again"))
     running.type("turnout", "100 %")
-
     running.see("main:not(.stale)")
     assert count_seeds(running) == (1, 900)

@@ -11,10 +11,10 @@ FIRST_COLUMN = """() => [...document.querySelectorAll('.comparison tbody td:nth-
 
 
 @pytest.fixture
-def reader(user):
-    user.go("a-third-stays-away")
-    user.see(".comparison table")
-    return user
+def reader(without_python):
+    without_python.go("a-third-stays-away")
+    without_python.see(".comparison table")
+    return without_python
 
 
 def test_each_option_has_a_row_whose_bar_is_as_long_as_its_number(reader):
@@ -31,16 +31,23 @@ def test_each_option_has_a_row_whose_bar_is_as_long_as_its_number(reader):
     ]
     assert widths == pytest.approx([100 * share / max(shares) for share in shares], abs=0.5)
     assert "a simple majority" in reader.read("#answer .now")
+    assert not reader.read(".measures, .network"), "the table takes their place"
     assert accessibility_findings(reader.page) == []
 
 
-@pytest.mark.broad
-def test_after_an_edit_the_caveat_on_few_runs_is_given_once(reader):
-    reader.type("turnout", "100 %")
-    reader.answer()
+def test_its_rows_have_hints_and_the_answer_to_an_edit_says_that_it_has_fewer_seeds(user):
+    user.run("""() => {
+      SITE.questions.find(({ name }) => name === "a-third-stays-away").answer.basis = { en: "all seeds" };
+    }""")
+    user.go("a-third-stays-away")
+    before = user.see(".setting .hint") and user.answer()
+    user.type("turnout", "100 %")
 
-    assert "due to chance" in reader.read(".comparison-notes")
-    assert reader.run("() => document.querySelector('#answer').textContent").count("due to chance") == 1
+    assert user.answer() != before
+    assert user.read(".what-changed .before b")
+    assert user.run("() => SITE.words.en.page['other-seeds']") in user.read(".what-changed .before")
+    assert "due to chance" in user.read(".comparison-notes")
+    assert user.run("() => document.querySelector('#answer').textContent").count("due to chance") == 1
 
 
 def test_the_table_does_not_widen_the_page_of_a_phone(reader):

@@ -1,10 +1,9 @@
 """Editing a story with dates."""
 
-import pytest
-
 from tests.support.workbench.checks import text_of
 from tests.support.workbench.dated_stories import start
-from tests.support.workbench.tasks import PRIORITY_OUTAGE
+from tests.support.workbench.stories import TWO_LEDGERS
+from tests.support.workbench.tasks import PRIORITY_OUTAGE, open_link
 
 OVERLAPPING_DATES = """() => [...document.querySelectorAll(".event")].filter((row) => {
   const date = row.querySelector(".when .slot");
@@ -15,18 +14,17 @@ OVERLAPPING_DATES = """() => [...document.querySelectorAll(".event")].filter((ro
 BALLOT_OFFICES = """(row) => [...document.querySelectorAll(`${row} .detail select`)].map((field) => field.ariaLabel)"""
 
 
-def test_a_day_with_its_time_fits_the_column_of_dates_in_both_languages(user):
+def test_a_day_with_its_time_fits_the_column_of_dates_in_both_languages(without_python):
+    user = without_python
     user.press(PRIORITY_OUTAGE)
     user.see("[data-brief='13 Jul, 03:00']")
     overlapping = user.run(OVERLAPPING_DATES)
     user.press("中文")
     overlapping += user.run(OVERLAPPING_DATES)
-    user.press("English")
 
     assert overlapping == []
 
 
-@pytest.mark.broad
 def test_the_cut_of_the_starter_on_priority_shows_its_days_and_can_end_on_a_day_or_never(user):
     assert "14 January 2026" in start(user, "ranks-from")
     user.press("Switch: fault 1")
@@ -42,7 +40,6 @@ def test_the_cut_of_the_starter_on_priority_shows_its_days_and_can_end_on_a_day_
     assert user.see("#steps-1 .outcome.open")
 
 
-@pytest.mark.broad
 def test_a_step_takes_a_day_a_time_or_a_wait_and_can_be_moved_and_removed(user):
     start(user, "legal-effect")
     for typed, moment in (("3 March 2027", "2027-03-03 12:00"), ("14:30", "2027-03-03 14:30")):
@@ -89,7 +86,7 @@ def leave_out_ballots(user, row, keep):
             user.choose(office, "(omit)", row)
 
 
-def test_one_late_ballot_lets_an_admission_with_a_vote_of_thirty_days_lapse(user, tmp_path):
+def test_one_late_ballot_lets_an_admission_with_a_vote_of_thirty_days_lapse(user):
     start(user, "decision")
     user.press("More for step 1")
     assert "uses voting time" not in user.read("dialog")
@@ -104,7 +101,6 @@ def test_one_late_ballot_lets_an_admission_with_a_vote_of_thirty_days_lapse(user
     leave_out_ballots(user, "#steps-2", keep={1})
     user.type("When: step 3", "15 February 2026")
     user.answer()
-    user.picture(tmp_path / "late-ballot.png")
     assert "lapsed on 31 January 2026" in user.read("#answer")
 
     user.type("voting period", "3 months", "#steps-0")
@@ -127,22 +123,11 @@ def test_a_notice_period_of_months_gives_the_story_dates_beside_a_named_rule(use
     assert user.answer().startswith("No")
 
 
-def test_an_upgrade_on_a_date_six_months_later_answers_with_its_days(user):
-    user.go("late-upgrade")
-    user.see(".question")
-    user.type("When: step 6", "2 September 2026")
-
-    assert user.answer() == "184 days."
-
-
-@pytest.mark.broad
-def test_a_link_is_down_for_two_days_or_between_two_dates(user, tmp_path):
-    user.go("two-registers")
-    user.see(".question")
+def test_a_link_is_down_for_two_days_or_between_two_dates(user):
+    open_link(user, TWO_LEDGERS)
     user.type("relayers", "2", "#faults-0")
     user.type("for", "2 days", "#faults-0")
     user.answer()
-    user.picture(tmp_path / "link-down.png")
     assert "1 to 3 January 2026" in user.read("#faults-0 .period")
 
     user.press("Undo")

@@ -1,11 +1,14 @@
 """A scenario with jumps keeps its answer when it is given dates, and a fault then lasts as long as it says."""
 
+from functools import cache
+
 import msgspec
 import pytest
 
 from ipchain.scenario.files import find_scenario
 from ipchain.tools.workbench.calls import Workbench
 from tests.support.workbench.in_node import call_in_node
+from tests.support.workbench.sweeps import broad
 
 IMPORTS = """import { canTakeDates, countFaultDays, withDates } from "./dating";
 import { drop, parseValues, put } from "./text";"""
@@ -17,6 +20,7 @@ CONVERT = """({ text, rows, lengths }) => {
 }"""
 
 
+@cache
 def answer_to(text):
     reply = Workbench().play("mine", text, {})
     assert reply.problems == ()
@@ -34,11 +38,7 @@ def convert(name, *lengths):
     "name",
     [
         "priority-race",
-        "day-of-receipt",
-        "asia-cut-off",
-        "late-refusal",
-        "part-of-a-mark",
-        "two-registers",
+        *map(broad, ("day-of-receipt", "asia-cut-off", "late-refusal", "part-of-a-mark", "two-registers")),
     ],
 )
 def test_dates_change_neither_the_answer_nor_the_day_or_outcome_of_a_step(name):

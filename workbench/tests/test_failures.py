@@ -5,6 +5,7 @@ from threading import Event
 
 import pytest
 
+from tests.support.workbench.sweeps import broad
 from tests.support.workbench.users import SITE, Mouse, Quiet, served
 
 CHANGED = "#cable-cut"
@@ -55,17 +56,16 @@ def change_a_story(user, address):
 @pytest.mark.parametrize(
     ("file", "send"),
     [
-        ("pyodide.asm.wasm", not_found),
-        ("pyodide.asm.wasm", sending(lambda: PORTAL)),
-        ("python_stdlib.zip", not_found),
-        ("libraries.bin", not_found),
-        ("ipchain.bin", sending(lambda: (SITE / "ipchain.bin").read_bytes()[:9999])),
-        ("worker.js", not_found),
+        broad("pyodide.asm.wasm", not_found),
+        broad("pyodide.asm.wasm", sending(lambda: PORTAL)),
+        broad("python_stdlib.zip", not_found),
+        broad("libraries.bin", not_found),
+        broad("ipchain.bin", sending(lambda: (SITE / "ipchain.bin").read_bytes()[:9999])),
+        broad("worker.js", not_found),
         ("worker.js", sending(lambda: PORTAL)),
     ],
     ids=["wasm", "portal", "zip", "bin", "cut-short", "script", "portal-for-a-script"],
 )
-@pytest.mark.broad
 def test_a_file_that_the_server_does_not_send_is_named_and_the_answer_is_outdated(browser, file, send):
     with visitor(browser, server(file, send)) as (user, address):
         change_a_story(user, address)
@@ -81,21 +81,24 @@ def test_code_that_the_browser_cannot_compile_is_said(browser):
         assert "WebAssembly" in user.see(".status.wrong")
 
 
-@pytest.mark.broad
-def test_the_page_recovers_needs_no_type_for_wasm_and_asks_for_every_file_with_its_build(browser):
+def test_the_page_recovers_needs_no_type_for_wasm_or_segmenter_and_asks_for_every_file_with_its_build(browser):
+    """One test, because Python takes ten seconds to start."""
     mended, asked = Event(), []
     plain = sending((SITE / "pyodide.asm.wasm").read_bytes)
     handler = server(
         "pyodide.asm.wasm", lambda request: plain(request) if mended.is_set() else not_found(request), asked
     )
-    with visitor(browser, handler) as (user, address):
+    with visitor(browser, handler, "delete Intl.Segmenter") as (user, address):
         change_a_story(user, address)
-        user.see(".status.wrong")
+        assert "pyodide.asm.wasm" in user.see(".status.wrong")
         mended.set()
         user.press("Run again")
+        assert "Borealis Trading" in user.see(".headline:has(.outdated-mark)")
+        assert not user.read(".hint, .but-for")
         user.see("main.question:not(.stale)")
 
-        assert "Carpathia Brands" in user.answer()
+        assert "Carpathia Brands on the ledger" in user.answer()
+        assert not user.read(".outdated-mark, .crash")
         assert [one for one in asked if not one.endswith("?" + user.run("() => SITE.build"))] == [f"/{SITE.name}/"]
 
 
@@ -115,7 +118,7 @@ def test_a_server_that_never_answers_is_given_up(browser):
     assert is_asked.is_set()
 
 
-@pytest.mark.parametrize("send", [not_found, sending(lambda: PORTAL)], ids=["missing", "portal"])
+@pytest.mark.parametrize("send", [broad(not_found), sending(lambda: PORTAL)], ids=["missing", "portal"])
 def test_missing_switches_of_a_story_are_named(browser, send):
     with visitor(browser, server("cable-cut.js", send), "delete globalThis.WebAssembly") as (user, address):
         user.page.goto(address + CHANGED)
@@ -140,10 +143,10 @@ def test_an_edit_does_not_wait_for_switches_that_never_arrive(browser):
 @pytest.mark.parametrize(
     ("file", "send"),
     [
-        ("picture.html", not_found),
+        broad("picture.html", not_found),
         ("picture.html", sending(lambda: PORTAL)),
         ("frame.html", not_found),
-        ("cable-cut.en.html", sending(lambda: PORTAL)),
+        broad("cable-cut.en.html", sending(lambda: PORTAL)),
         ("cable-cut.en.html", sending(lambda: (SITE / "pages" / "cable-cut.en.html").read_bytes()[:9999])),
     ],
     ids=["picture", "portal-for-the-picture", "frame", "portal-for-a-report", "report-cut-short"],
@@ -163,7 +166,7 @@ def test_a_picture_or_a_report_that_is_not_sent_is_named_in_its_place_until_anot
         user.page.frame_locator("iframe").get_by_role("slider").first.wait_for()
 
 
-@pytest.mark.parametrize("send", [not_found, sending(lambda: PORTAL)], ids=["missing", "portal"])
+@pytest.mark.parametrize("send", [broad(not_found), sending(lambda: PORTAL)], ids=["missing", "portal"])
 def test_a_missing_report_is_not_saved(browser, send):
     with visitor(browser, server("cable-cut.en.html", send), "delete globalThis.WebAssembly") as (user, address):
         user.page.goto(address + CHANGED)
@@ -186,7 +189,7 @@ def test_opened_as_a_file_the_page_stays_and_the_report_opens_beside_it(browser)
         assert str(SITE / "pages" / "cable-cut.en.html") in user.see("p.note:not(:empty)")
 
 
-@pytest.mark.parametrize("file", ["app.js", "site.js"])
+@pytest.mark.parametrize("file", ["app.js", broad("site.js")])
 def test_without_its_script_the_page_says_so_and_lists_the_reports(browser, file):
     with visitor(browser, server(file, not_found)) as (user, address):
         user.page.goto(address)
@@ -213,19 +216,3 @@ def test_an_error_of_the_page_is_said_and_greys_the_answer_until_another_page_is
         user.go("")
         user.see(".front")
         assert not user.read(".crash")
-
-
-@pytest.mark.broad
-def test_a_browser_without_a_segmenter_of_words_shows_the_new_answer_and_marks_the_old_one_until_then(browser):
-    is_sent = Event()
-    handler = server("worker.js", lambda request: (is_sent.wait(), Quiet.do_GET(request)))
-    with visitor(browser, handler, "delete Intl.Segmenter") as (user, address):
-        try:
-            change_a_story(user, address)
-            assert "Borealis Trading" in user.see(".headline:has(.outdated-mark)")
-            assert not user.read(".hint, .but-for")
-        finally:
-            is_sent.set()
-
-        assert "Carpathia Brands on the ledger" in user.answer()
-        assert not user.read(".outdated-mark, .crash")

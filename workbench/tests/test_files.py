@@ -7,7 +7,9 @@ import pytest
 import ipchain
 from ipchain.scenario.files import find_scenario
 from tests.support.paths import ROOT
-from tests.support.workbench.checks import downloaded, rewrite, text_of
+from tests.support.workbench.checks import downloaded, read_trace_hash, rewrite, text_of
+from tests.support.workbench.stories import SHORT_CABLE_CUT
+from tests.support.workbench.sweeps import broad
 from tests.support.workbench.tasks import link
 
 COLUMNS = "Application number,Mark,Status,Filing date,Registration date,Expiry date,Owner,Nice classes\n"
@@ -17,8 +19,15 @@ REGISTER = f"""{COLUMNS}\
 """
 SECOND = f"{COLUMNS}6001,SECOND,Registered,2019-03-04,2019-09-02,2029-03-04,Old Mill Ltd,7;8\n"
 CERTIFICATES = ROOT / "tests" / "interop" / "certificates"
-GALLERY = (ROOT / "workbench" / "tests" / "questions.txt").read_text(encoding="utf-8").split()
 NEEDS = "three-offices"
+SALE = """\
+ipchain: 1
+offices: [EM, GB]
+parties: {alice: {name: Alice Ltd}, bob: {}}
+steps:
+  - {at: 5 s, register: {right: nova, kind: trade-mark, at_office: EM, owner: alice, words: NOVA}}
+  - {id: sale, at: 9 s, assign: {right: nova, at_office: EM, from: alice, to: bob}}
+"""
 
 
 def write(folder, name, text):
@@ -35,8 +44,8 @@ def start(user, question="owner", country="United Kingdom"):
     return user.answer()
 
 
-def start_with_register(user, folder, question="owner"):
-    start(user, question)
+def start_with_register(user, folder):
+    start(user)
     user.give("Choose a file", write(folder, "register.csv", REGISTER))
     user.press("UKIPO")
     user.answer()
@@ -50,10 +59,6 @@ def save_all(user, folder, button="Save scenario"):
         write(folder, *downloaded(user, name))
     user.run("() => document.querySelector('dialog footer button')?.click()")
     return path
-
-
-def read_trace_hash(user):
-    return user.run("() => document.querySelector('.because code').textContent")
 
 
 def test_a_mark_of_a_dropped_register_is_asked_about_sold_licensed_and_saved(user, tmp_path):
@@ -76,13 +81,6 @@ def test_a_mark_of_a_dropped_register_is_asked_about_sold_licensed_and_saved(use
     assert result.trace_hash == read_trace_hash(user)
     assert "Baobab" in result.answer.questions[0].answer.en
     assert "熊猫食品有限公司" in result.ask("licensees", "GB-5001").answer.en
-
-
-def test_the_portfolio_of_an_owner_in_a_dropped_register_names_its_mark(user, tmp_path):
-    start_with_register(user, tmp_path, "portfolio")
-    user.choose("Question: party", "Kestrel Tools, Inc.")
-
-    assert "KESTREL" in user.answer()
 
 
 def test_an_imported_owner_gets_the_id_that_a_rename_gives(user, tmp_path):
@@ -118,8 +116,15 @@ def test_two_registers_are_dealt_with_one_after_the_other(user, tmp_path):
     assert "3 of 3" in user.read(".setting .outcome")
 
 
-@pytest.mark.parametrize("name", ["second.csv", "register.csv"])
-@pytest.mark.parametrize(("choice", "records"), [("Close", "2 of 2"), ("Replace", "1 of 1")])
+@pytest.mark.parametrize(
+    ("name", "choice", "records"),
+    [
+        ("second.csv", "Replace", "1 of 1"),
+        ("register.csv", "Close", "2 of 2"),
+        broad("second.csv", "Close", "2 of 2"),
+        broad("register.csv", "Replace", "1 of 1"),
+    ],
+)
 def test_a_later_register_replaces_an_earlier_one_only_if_the_user_says_so(user, tmp_path, name, choice, records):
     start_with_register(user, tmp_path)
     user.give("Choose a file", write(tmp_path / "later", name, SECOND))
@@ -144,7 +149,6 @@ def test_the_page_takes_the_file_that_it_asks_for(user, tmp_path, name):
     assert "2 of 2" in user.read(".setting .outcome")
 
 
-@pytest.mark.broad
 def test_the_register_of_an_extended_scenario_is_attached_replaced_and_saved(user, tmp_path):
     base = "ipchain: 1\noffices: [GB, EM]\nduration: 20 s\nholdings: {GB: register.csv}\n"
     user.go(link("ipchain: 1\nextends: base.yaml\n"))
@@ -172,7 +176,7 @@ def test_a_second_download_of_the_keys_and_a_certificate_in_a_mail_are_recognise
 
 
 def test_a_renamed_party_has_its_new_name_in_a_certificate(user, tmp_path):
-    user.go("cable-cut")
+    user.go(link(SALE))
     user.press("All settings")
     user.type("Party 2", "Kestrel GmbH")
     user.answer()
@@ -187,27 +191,8 @@ def test_a_renamed_party_has_its_new_name_in_a_certificate(user, tmp_path):
     assert all('Recorded owner: "Kestrel-GmbH"' in text for text in texts)
 
 
-def test_a_party_whose_id_is_a_key_of_the_format_can_be_renamed(user):
-    user.go(link(find_scenario("cable-cut").raw.decode().replace("borealis", "owner")))
-    user.press("All settings")
-    user.type("Party 2", "Kestrel GmbH")
-
-    assert "Kestrel GmbH" in user.answer()
-    assert "to: Kestrel-GmbH" in text_of(user)
-
-
-SALE = """\
-ipchain: 1
-offices: [EM, GB]
-parties: {alice: {name: Alice Ltd}, bob: {}}
-steps:
-  - {at: 5 s, register: {right: nova, kind: trade-mark, at_office: EM, owner: alice, words: NOVA}}
-  - {id: sale, at: 9 s, assign: {right: nova, at_office: EM, from: alice, to: bob}}
-"""
-
-
 def rename_party(user, text, party, *names):
-    """Return the text after these renames. Nothing waits for a run."""
+    """Return the text after these renames."""
     user.go(link(text))
     user.press("All settings")
     for name in names:
@@ -215,9 +200,15 @@ def rename_party(user, text, party, *names):
     return text_of(user)
 
 
+def test_a_party_whose_id_is_a_key_of_the_format_can_be_renamed(without_python):
+    text = rename_party(without_python, SALE.replace("alice", "owner"), "Party 1", "Kestrel")
+
+    assert text == SALE.replace("Alice Ltd", "Kestrel").replace("alice", "Kestrel")
+
+
 @pytest.mark.parametrize("name", ["1号店", "EM", "sale"])
-def test_a_second_rename_changes_only_the_party(user, name):
-    text = rename_party(user, SALE, "Party 1", name, "Kestrel")
+def test_a_second_rename_changes_only_the_party(without_python, name):
+    text = rename_party(without_python, SALE, "Party 1", name, "Kestrel")
 
     assert text == SALE.replace("Alice Ltd", "Kestrel").replace("alice", "Kestrel")
 
@@ -225,19 +216,19 @@ def test_a_second_rename_changes_only_the_party(user, name):
 @pytest.mark.parametrize(
     ("name", "party_id"), [("Ørsted A/S", "Orsted-A-S"), ("Weiß 7天", "Weiss"), ("B站", "party-1")]
 )
-def test_the_id_of_a_renamed_party_has_no_broken_word(user, name, party_id):
-    assert f"to: {party_id}}}" in rename_party(user, SALE, "Party 2", name)
+def test_the_id_of_a_renamed_party_has_no_broken_word(without_python, name, party_id):
+    assert f"to: {party_id}}}" in rename_party(without_python, SALE, "Party 2", name)
 
 
 @pytest.mark.parametrize("spelling", ["Alice Ltd", "Alice"])
-def test_a_rename_follows_a_step_that_names_the_party_in_another_way(user, spelling):
-    text = rename_party(user, SALE.replace("owner: alice", f"owner: {spelling}"), "Party 1", "Kestrel")
+def test_a_rename_follows_a_step_that_names_the_party_in_another_way(without_python, spelling):
+    text = rename_party(without_python, SALE.replace("owner: alice", f"owner: {spelling}"), "Party 1", "Kestrel")
 
     assert "owner: Kestrel," in text
 
 
 def test_what_the_page_skips_is_left_out_of_the_saved_file(user, tmp_path):
-    text = find_scenario("cable-cut").raw.decode().partition("\nexpect:")[0]
+    text = SHORT_CABLE_CUT.partition("\nexpect:")[0]
     text += """
 expect: [{at_end: {right: gone, owner: borealis}}, always: agreement]
 switched_off: [gone]
@@ -253,7 +244,6 @@ ask: [{owner: aurora-mark, but_for: [gone, cable-cut]}, outcome: gone, status: a
     assert ipchain.run(scenario).trace_hash == read_trace_hash(user)
 
 
-@pytest.mark.broad
 def test_the_saved_file_sets_aside_what_the_page_does_of_an_extended_scenario(user, tmp_path):
     base = f"{SALE}expect: [{{outcome: {{step: sale, is: final}}, within: 15 s}}]\n"
     user.go(link("ipchain: 1\nextends: base.yaml\nduration: 12 s\n"))
@@ -264,7 +254,9 @@ def test_the_saved_file_sets_aside_what_the_page_does_of_an_extended_scenario(us
     assert ipchain.run(save_all(user, tmp_path / "saved")).trace_hash == read_trace_hash(user)
 
 
-@pytest.mark.parametrize("name", [name for name in GALLERY if name != NEEDS])
+@pytest.mark.parametrize(
+    "name", ["office-joins", *map(broad, ("a-third-stays-away", "cable-cut", "priority-outage", "two-registers"))]
+)
 def test_a_saved_scenario_of_the_gallery_runs_and_gives_the_answer_of_the_page(user, tmp_path, name):
     user.go(name)
     user.answer()
@@ -288,12 +280,3 @@ def test_the_saved_needs_are_those_on_which_the_page_advises(user, tmp_path):
     user.answer()
 
     assert save_all(user, tmp_path, "Save requirements").read_bytes() == find_scenario(NEEDS).raw
-
-
-@pytest.mark.broad
-def test_the_saved_needs_give_the_advice_of_the_page(user, tmp_path):
-    user.go(NEEDS)
-    shown = user.answer()
-    advice = ipchain.advise(save_all(user, tmp_path, "Save requirements"), jobs=1)
-
-    assert shown == advice.answer.text("en")

@@ -56,16 +56,6 @@ def test_every_warning_of_check_is_in_view(user):
     assert len(user.read(".warning").splitlines()) == len(warnings) >= 2
 
 
-def test_a_setting_that_every_compared_option_replaces_gets_a_warning(user):
-    user.go("a-third-stays-away")
-    user.press("All settings")
-    user.press("+ Setting")
-    user.press("Voting: required majority")
-    user.answer()
-
-    assert "no effect" in user.read(".warning")
-
-
 def test_a_value_without_effect_is_an_error_that_a_button_removes(user):
     user.go(link(WEIGHTED.replace("model: weighted", "model: one-office-one-vote").replace("{weight: 2}", "{}")))
     assert "no effect" in user.see(".problem")
@@ -82,6 +72,7 @@ def test_a_compared_rule_is_edited_in_the_form(user):
     user.answer()
 
     assert user.read(".comparison tbody tr:first-child td") == user.read(".comparison tbody tr:nth-child(2) td")
+    assert "one office deciding alone" in user.read(".comparison"), "the other options keep their labels"
     assert "{quota: 100 %, voting_period: 10 s}\n    simple-majority" in text_of(user)
 
 

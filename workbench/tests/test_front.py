@@ -9,6 +9,8 @@ from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.tools.findings.shown import localize_findings
 from tests.support.report.page_reader import BROKEN_WORDS
 from tests.support.workbench.checks import accessibility_findings, is_wider_than_the_screen
+from tests.support.workbench.sweeps import broad
+from tests.support.workbench.tasks import link
 from tests.support.workbench.users import BUILT_QUESTIONS, PHONE, SITE, Keyboard, resize
 
 LISTED = "() => [...document.querySelectorAll('.all a')].map((one) => one.hash.slice(1))"
@@ -49,12 +51,13 @@ def test_every_finding_has_its_figure_and_opens_its_story_and_the_limits_stand_b
     assert accessibility_findings(page) == []
 
 
-@pytest.mark.broad
-def test_the_scenarios_of_every_finding_are_listed(user):
+def test_the_scenarios_of_every_finding_are_listed_if_they_were_built(user):
     content = localize_findings("en")
     findings = [content.first_finding, *(finding for stream in content.streams for finding in stream.findings)]
+    names = {name for finding in findings for name in list_gallery_scenarios(finding)} & set(user.run(BUILT_QUESTIONS))
 
-    assert {name for finding in findings for name in list_gallery_scenarios(finding)} <= set(user.run(LISTED))
+    assert names
+    assert names <= set(user.run(LISTED))
 
 
 def test_the_briefing_follows_the_language(page, user):
@@ -86,15 +89,18 @@ def test_a_story_is_found_by_typing_germany(page, user):
     ("sought", "one", "not_this"),
     [
         ("德国", "goods-at-customs", "priority-outage"),
-        ("优先权", "priority-outage", "healthy"),
-        ("japan PRIORITY", "priority-outage", "asia-cut-off"),
-        ("licenses", "licence-conflict", "two-votes"),
-        ("trademark", "goods-at-customs", "double-sale"),
-        ("patent", "double-sale", "goods-at-customs"),
+        ("优先权", "priority-outage", "cable-cut"),
+        ("优先权停机", "priority-outage", "goods-at-customs"),
+        ("priority downtime", "priority-outage", "goods-at-customs"),
+        ("japan PRIORITY", "priority-outage", "cable-cut"),
+        ("licenses", "cable-cut", "a-third-stays-away"),
+        ("trademark", "goods-at-customs", "a-third-stays-away"),
+        broad("trademark", "goods-at-customs", "double-sale"),
+        broad("patent", "double-sale", "goods-at-customs"),
         ("united kingdom", "goods-at-customs", "priority-outage"),
-        ("lamps", "goods-at-customs", "healthy"),
+        ("lamps", "goods-at-customs", "cable-cut"),
         ("DE", "goods-at-customs", "a-third-stays-away"),
-        ("UK", "licence-before-the-sale", "priority-outage"),
+        ("UK", "goods-at-customs", "priority-outage"),
         ("estonia", "three-offices", "priority-outage"),
     ],
 )
@@ -141,7 +147,7 @@ def test_on_a_phone_the_questions_are_folded_by_stream(page, user):
     assert page.locator(".all summary").count() == 4
     assert not is_wider_than_the_screen(user)
     user.type("Search", "customs")
-    assert page.locator("[href='#customs-asks']").first.is_visible()
+    assert page.locator("[href='#goods-at-customs']").first.is_visible()
 
 
 def test_on_a_phone_no_table_breaks_inside_a_word(page, user):
@@ -279,7 +285,7 @@ def test_a_second_story_does_not_replace_the_first(page, user):
         user.see(".front")
 
     assert names[0] != names[1]
-    assert {f"#{name}" for name in names} <= {link.get_attribute("href") for link in page.locator(".yours a").all()}
+    assert {f"#{name}" for name in names} <= {entry.get_attribute("href") for entry in page.locator(".yours a").all()}
 
 
 # ---- advice and certificates --------------------------------------------------------------------
@@ -295,6 +301,17 @@ def test_the_advice_form_has_each_heading_once_and_writes_a_key_into_its_own_gro
     assert not re.search(r"[a-z]_[a-z]|'", user.read(".needs"))
     user.press("Clear: How offices vote")
     assert user.run(KEPT) is None, "the text is the shipped one again"
+
+
+def test_advice_names_the_candidate_on_trial_and_then_has_its_answer_and_its_report(user):
+    user.go(link("filings: {DE: 9, FR: 9}\n"))
+    user.press("Get advice")
+    user.wait("() => /Testing:/.test(document.querySelector('.status')?.innerText)")
+    assert not user.read("progress"), "nobody knows how many runs will follow"
+
+    assert user.answer()
+    user.press("Show the advice")
+    user.see(".page iframe")
 
 
 def test_the_examples_of_certificates_are_checked_and_lead_to_a_story(page, user):

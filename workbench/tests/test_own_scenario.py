@@ -1,7 +1,6 @@
 """An edited scenario is the user's own: nothing that it has inherited speaks for it."""
 
 import re
-from pathlib import Path
 
 import pytest
 import yaml
@@ -10,14 +9,15 @@ import ipchain
 from ipchain.scenario.files import find_scenario
 from ipchain.sentences.catalogue import load_section
 from tests.support.workbench.checks import downloaded, rewrite, text_of
+from tests.support.workbench.stories import SHORT_CABLE_CUT
+from tests.support.workbench.sweeps import broad
 from tests.support.workbench.tasks import link
 from tests.support.workbench.users import Mouse
 
 SHIPPED = find_scenario("cable-cut").raw.decode()
-OTHER_BUYER = SHIPPED.replace("to: borealis", "to: daintree")
+OTHER_BUYER = SHORT_CABLE_CUT.replace("to: borealis", "to: daintree")
 SET_ASIDE = load_section("en", "workbench-story")["inherited-set-aside"]
-GALLERY = Path(__file__).with_name("questions.txt").read_text(encoding="utf-8").split()
-WITH_PARTIES = [name for name in GALLERY if b"\nparties:" in find_scenario(name).raw]
+FURTHER_RENAMED = ("cable-cut", "exit-with-erasure", "healthy", "licence-conflict", "stolen-key", "two-registers")
 NEW_NAMES = ["Heron SA", "Kestrel GmbH", "Osprey BV", "Plover Oy", "Tern AB", "Wagtail KK", "Zosterops Ltd"]
 NO_SHORT_FORM = {"Everyday Filer"}
 """Its first word is an ordinary one in that scenario."""
@@ -49,8 +49,7 @@ def open_afresh(user, fragment):
 
 
 def test_another_buyer_fails_no_inherited_expectation_here_or_on_the_command_line(user):
-    user.go("cable-cut")
-    user.choose("assignee", "Daintree Stores", "#steps-2")
+    user.go(link(OTHER_BUYER, "cable-cut"))
     user.answer()
     report = save(user, "Save report")
     result = ipchain.run(save_scenario(user))
@@ -78,7 +77,7 @@ def test_expectations_are_set_aside_in_a_link_of_another_name_and_after_a_reload
     ("old", "new"),
     [
         ("expect:\n", "expect:\n  - {id: mine, at_end: {right: aurora-mark, owner: borealis}}\n"),
-        ("licensees: [daintree]", "licensees: [carpathia]"),
+        broad("licensees: [daintree]", "licensees: [carpathia]"),
     ],
     ids=["written", "changed"],
 )
@@ -120,7 +119,7 @@ def test_a_problem_has_its_line_in_the_text_that_the_user_sees(user):
 
 
 def test_a_file_with_renamed_parties_has_no_label_with_an_old_name(user):
-    text = SHIPPED.replace("Aurora Foods (invented)", "Heron SA").replace("words: AURORA", "words: HERON")
+    text = SHORT_CABLE_CUT.replace("Aurora Foods (invented)", "Heron SA").replace("words: AURORA", "words: HERON")
     user.go(link(text.replace("Borealis Trading (invented)", "Kestrel GmbH")))
     assert "Kestrel GmbH" in user.answer()
     report = save(user, "Save report")
@@ -157,7 +156,7 @@ def test_the_title_and_description_of_a_starter_keep_no_old_mark_party_or_questi
     assert "Who owns" not in editor.read("h1")
 
 
-@pytest.mark.parametrize("name", WITH_PARTIES)
+@pytest.mark.parametrize("name", ["priority-outage", "office-joins", *map(broad, FURTHER_RENAMED)])
 def test_renaming_every_party_leaves_no_old_name_in_the_report(editor, name):
     parties = yaml.safe_load(find_scenario(name).raw)["parties"].values()
     old_names = [party["name"].removesuffix(" (invented)") for party in parties]
@@ -252,12 +251,3 @@ def test_a_title_keeps_no_amount_that_was_changed(editor):
 
     assert "1,000 USD" in ipchain.load_text(text).title
     assert "1,000 USD" not in editor.read("h1") + save(editor)
-
-
-def test_an_edited_comparison_with_labels_gets_its_answer(user):
-    text = find_scenario("a-third-stays-away").raw.decode()
-    user.go(link(text.replace("{quota: 100 %", "{quota: 80 %")))
-    user.answer()
-
-    assert "one office deciding alone" in user.read(".comparison")
-    assert SET_ASIDE in user.read(".description")

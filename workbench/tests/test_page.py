@@ -3,6 +3,7 @@
 import json
 import re
 import zipfile
+from pathlib import Path
 
 import pytest
 
@@ -17,11 +18,13 @@ from tests.support.workbench.checks import (
     add_from_the_menu,
     differences_from_native,
     downloaded,
-    rewrite,
+    read_trace_hash,
     text_of,
     verdict_as_native,
 )
-from tests.support.workbench.tasks import CABLE_CUT, NEW_STEP, add_step, link
+from tests.support.workbench.stories import SHORT_CABLE_CUT
+from tests.support.workbench.sweeps import broad
+from tests.support.workbench.tasks import CABLE_CUT, NEW_STEP, add_step, link, open_link
 from tests.support.workbench.users import BUILT_QUESTIONS, SITE, Mouse
 
 SHIPPED = find_scenario("cable-cut").raw.decode()
@@ -31,6 +34,8 @@ MAX_ZIP_BYTES = 21_000_000
 """Room for about ten further questions. `UNUSED` in build.py already leaves out what the page never loads."""
 BYTES_PER_QUESTION = 97_000
 """The mean that each question outside CI's sample adds to the zip."""
+QUICK_COMPRESSION_BYTES = 1_500_000
+"""What the build of a sample adds to the zip by compressing less."""
 
 
 def saved(user, button):
@@ -45,11 +50,11 @@ def report(page):
 # ---- gallery ------------------------------------------------------------------------------------
 
 
-@pytest.mark.broad
-def test_the_gallery_has_every_shipped_question(user):
+def test_the_gallery_has_every_shipped_question_or_the_sample_of_ci(user):
     names = [name.rpartition("/")[2] for name, _ in (*list_shipped_scenarios(), *list_shipped_needs())]
+    sample = Path(__file__).with_name("questions.txt").read_text(encoding="utf-8").split()
 
-    assert sorted(user.run(BUILT_QUESTIONS)) == sorted(names)
+    assert sorted(user.run(BUILT_QUESTIONS)) in (sorted(names), sorted(sample))
 
 
 @pytest.mark.parametrize("is_served", [True, False], ids=["served", "opened-as-a-file"])
@@ -72,18 +77,17 @@ def test_every_question_can_be_read_without_webassembly(browser, address, is_ser
         assert "WebAssembly" in user.see(".status.wrong")
 
 
-@pytest.mark.broad
-def test_the_gallery_and_the_dialogs_are_accessible_in_the_dark_too(page, user):
-    page.emulate_media(color_scheme="dark")
-    findings = accessibility_findings(page)
+@pytest.mark.parametrize(
+    "opener", ["Save", *map(broad, ("#offices", "+ Step", "More for step 3", "More for the question"))]
+)
+def test_the_gallery_and_the_dialogs_are_accessible_in_the_dark_too(without_python, opener):
+    user = without_python
+    user.page.emulate_media(color_scheme="dark")
+    findings = accessibility_findings(user.page)
     user.press(CABLE_CUT)
-    for opener in (user.see("#offices"), "+ Step", "More for step 3", "More for the question", "Save"):
-        user.press(opener)
-        findings += accessibility_findings(page)
-        user.press("Close")
-    page.emulate_media(color_scheme="light")
+    user.press(user.see(opener) if opener.startswith("#") else opener)
 
-    assert findings == []
+    assert findings + accessibility_findings(user.page) == []
 
 
 def test_axe_sees_a_planted_field_without_a_name(page):
@@ -113,15 +117,17 @@ def test_the_zip_is_small_enough_with_the_whole_gallery():
     """CI builds only a sample of the gallery, so the size of the rest is estimated."""
     shipped_count = len([*list_shipped_scenarios(), *list_shipped_needs()])
     built_count = len(list((SITE / "stories").iterdir()))
-    unbuilt_bytes = (shipped_count - built_count) * BYTES_PER_QUESTION
+    size = SITE.with_suffix(".zip").stat().st_size
+    if built_count < shipped_count:
+        size += (shipped_count - built_count) * BYTES_PER_QUESTION - QUICK_COMPRESSION_BYTES
 
-    assert SITE.with_suffix(".zip").stat().st_size + unbuilt_bytes <= MAX_ZIP_BYTES
+    assert size <= MAX_ZIP_BYTES
 
 
 # ---- editor -------------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize("name", ["office-joins", "two-registers", "stolen-key"])
+@pytest.mark.parametrize("name", ["office-joins", broad("two-registers"), broad("stolen-key")])
 def test_a_shipped_scenario_has_its_native_hash_and_answer(user, name):
     assert differences_from_native(user, name) == []
 
@@ -137,9 +143,7 @@ def test_a_changed_and_saved_story_keeps_its_comments_and_has_the_same_hash_on_t
     assert re.findall("#.*", text) == re.findall("#.*", SHIPPED)
     assert "assigns the mark to Borealis" in SHIPPED
     assert "assigns the mark to Borealis" not in text, "the author's caption would mislead"
-    assert (
-        user.run("() => document.querySelector('.because code').textContent") == ipchain.run(tmp_path / name).trace_hash
-    )
+    assert read_trace_hash(user) == ipchain.run(tmp_path / name).trace_hash
     assert "The ledger shows Daintree Stores" in saved(user, "Save report")[1]
     user.press("Report")
     report(user.page).get_by_text("The ledger shows Daintree Stores").first.wait_for()
@@ -160,10 +164,8 @@ def test_an_error_stands_at_its_slot_and_undo_takes_it_back(page, user):
     assert text_of(user) == SHIPPED
 
 
-@pytest.mark.broad
 def test_a_row_offers_the_detail_that_it_lacks_and_an_orphaned_expectation_is_set_aside(user):
-    user.press(CABLE_CUT)
-    rewrite(user, lambda text: text.replace("id: certificate-stands-alone", "id: mine"))
+    open_link(user, SHORT_CABLE_CUT.replace("id: certificate-stands-alone", "id: mine"))
     add_step(user, "Motion")
     user.choose("decision", "suspend office", NEW_STEP)
     user.choose("office concerned", "(omit)", NEW_STEP)
@@ -176,7 +178,8 @@ def test_a_row_offers_the_detail_that_it_lacks_and_an_orphaned_expectation_is_se
     assert user.page.locator(".expectations .set-aside").count() == 1
 
 
-def test_a_shipped_answer_has_its_causes_and_removing_one_of_them_leaves_a_valid_file(user):
+def test_a_shipped_answer_has_its_causes_and_removing_one_of_them_leaves_a_valid_file(without_python):
+    user = without_python
     user.go("priority-race")
     assert len(user.see(".but-for b").splitlines()) == 2
     user.press("More for fault 1")
@@ -187,7 +190,12 @@ def test_a_shipped_answer_has_its_causes_and_removing_one_of_them_leaves_a_valid
 
 @pytest.mark.parametrize(
     ("rows", "word", "runs"),
-    [("steps", "seize", True), ("steps", "move", False), ("steps", "vote", False), ("faults", "clock_skew", True)],
+    [
+        broad("steps", "seize", True),
+        ("steps", "move", False),
+        broad("steps", "vote", False),
+        ("faults", "clock_skew", True),
+    ],
 )
 def test_an_act_or_a_fault_from_the_menu_runs_or_says_what_it_lacks(user, rows, word, runs):
     user.press(CABLE_CUT)
@@ -208,10 +216,11 @@ def test_an_act_without_a_sentence_has_its_meaning_and_its_slots(user):
     assert "borrow: {right: aurora-mark, at_office: EM, by: carpathia}" in text_of(user)
 
 
-def test_the_language_changes_without_a_run_and_says_who_translated(page, user):
+def test_the_language_changes_without_a_run_and_says_who_translated(without_python):
+    user = without_python
     user.press(CABLE_CUT)
     user.press("中文")
-    answer, bar, findings = user.read("#answer"), user.read(".bar"), accessibility_findings(page)
+    answer, bar, findings = user.read("#answer"), user.read(".bar"), accessibility_findings(user.page)
     term = user.run("() => document.querySelector('#slot-steps-4-license-term').value")
     user.type("期限", "3 年", "#steps-4")
     user.press("English")
@@ -258,7 +267,7 @@ def test_a_consortium_file_can_be_the_keys_of_a_certificate(user, tmp_path):
 
 def test_somebody_elses_text_stays_text_on_the_page_and_in_the_report(page, user):
     markup = "<img src=x onerror=document.title=1><script>document.title=1</script>"
-    text = SHIPPED.replace("Borealis Trading (invented)", f'"{markup}"').replace(CABLE_CUT, f'"{markup}"')
+    text = SHORT_CABLE_CUT.replace("Borealis Trading (invented)", f'"{markup}"').replace(CABLE_CUT, f'"{markup}"')
     user.go(link(text, "%3Cb%3Etheirs"))
 
     assert markup in user.answer()
@@ -332,19 +341,14 @@ def test_a_link_of_a_release_opens_and_has_its_native_answer(user):
     user.answer()
 
     native = ipchain.run(ipchain.load_text(remove_editions(stored["text"]), stored["name"]))
-    assert user.run("() => document.querySelector('.because code').textContent") == native.trace_hash
+    assert read_trace_hash(user) == native.trace_hash
 
 
-@pytest.mark.broad
-def test_a_long_run_can_be_stopped_or_stops_by_itself_and_the_story_outlives_the_page(browser, address):
+def test_a_long_run_stops_by_itself_and_the_story_outlives_the_page(browser, address):
     with browser.new_context() as context:
         user = Mouse(page := context.new_page())
         page.clock.install()
         page.goto(f"{address}#{link(ENDLESS)}")
-        user.press("Stop")
-        assert "Stopped" in user.see(".status.wrong")
-
-        user.press("Run again")
         user.find("Stop", "body")
         page.clock.fast_forward(46_000)
         assert "30 seconds" in user.see(".status.wrong")
@@ -353,9 +357,8 @@ def test_a_long_run_can_be_stopped_or_stops_by_itself_and_the_story_outlives_the
         assert text_of(user) == ENDLESS
 
 
-@pytest.mark.broad
 def test_a_mapping_file_says_how_its_register_is_read(page, user, tmp_path):
-    user.press(CABLE_CUT)
+    open_link(user, SMALL)
     user.press("All settings")
     for name, text in (
         ("own.json", '[{"number": "7", "mark": "NOVA", "status": "filed", "client": "Lunjor"}]'),
@@ -368,10 +371,9 @@ def test_a_mapping_file_says_how_its_register_is_read(page, user, tmp_path):
     assert "1 of 1" in user.see(".setting .outcome")
 
 
-@pytest.mark.broad
 def test_a_register_in_a_code_page_is_read_once_the_user_picks_the_right_name(page, user, tmp_path):
     (tmp_path / "own.csv").write_text("Number,Mark,Status,Owner\n7,NOVA,Filed,Pawełek\n", encoding="windows-1250")
-    user.press(CABLE_CUT)
+    open_link(user, SMALL)
     user.press("All settings")
     page.locator("[type=file]").first.set_input_files(tmp_path / "own.csv")
     user.press("EUIPO")

@@ -6,6 +6,7 @@ import pytest
 
 from tests.support.report.paper import printed, squeezed
 from tests.support.requirements import require
+from tests.support.workbench.sweeps import broad
 from tests.support.workbench.tasks import link, open_link
 from tests.support.workbench.users import DESK, SITE, TWO_FRAMES, Mouse
 
@@ -28,7 +29,7 @@ def open_report(user):
     return report
 
 
-@pytest.mark.parametrize("name", ["cable-cut", "a-third-stays-away"])
+@pytest.mark.parametrize("name", ["goods-at-customs", broad("a-third-stays-away")])
 def test_the_report_tab_prints_the_same_sheets_as_the_file(user, browser, tmp_path, name):
     user.go(name)
     last_words = open_report(user).locator("footer .note").inner_text()
@@ -59,10 +60,10 @@ def test_the_copy_for_the_printer_runs_nothing_and_is_gone_afterwards(browser, a
       <img src="data:," onerror="top.hasRun = true"><meta http-equiv="refresh" content="0; url=#moved">"""
     with browser.new_context() as context:
         context.add_init_script("delete globalThis.WebAssembly")
-        real = (SITE / "pages" / "cable-cut.en.html").read_text(encoding="utf-8")
+        real = (SITE / "pages" / "goods-at-customs.en.html").read_text(encoding="utf-8")
         context.route("**/pages/*", lambda route: route.fulfill(body=real.replace("<main>", f"<main>{planted}")))
         user = Mouse(context.new_page())
-        user.page.goto(f"{address}#cable-cut")
+        user.page.goto(f"{address}#goods-at-customs")
         user.press(user.run(WORDS, "tab-page"))
         user.wait("() => dispatchEvent(new Event('beforeprint')) && Boolean(document.querySelector('#text'))")
         user.wait("() => document.querySelector('img').complete")
@@ -77,7 +78,7 @@ def test_the_copy_for_the_printer_runs_nothing_and_is_gone_afterwards(browser, a
 
 
 def test_the_print_button_opens_the_browsers_dialog(user):
-    user.go("cable-cut")
+    user.go("goods-at-customs")
     open_report(user)
     user.run("() => addEventListener('beforeprint', () => (globalThis.isPrinting = true), { once: true })")
     user.press(user.run(WORDS, "print"))
@@ -88,12 +89,12 @@ def test_the_print_button_opens_the_browsers_dialog(user):
 def test_from_a_disk_the_print_button_opens_the_report_in_its_own_tab(browser, tmp_path):
     with browser.new_context() as context:
         user = Mouse(context.new_page())
-        user.page.goto(f"{(SITE / 'index.html').as_uri()}#cable-cut")
+        user.page.goto(f"{(SITE / 'index.html').as_uri()}#goods-at-customs")
         open_report(user)
         with context.expect_page() as opened:
             user.press(user.run(WORDS, "print"))
 
-        opened.value.wait_for_url("**/pages/cable-cut.en.html*")
+        opened.value.wait_for_url("**/pages/goods-at-customs.en.html*")
         assert printed(user.page, tmp_path / "tab.pdf").sheets_with(user.run(WORDS, "print-from-file")) == 1
 
 

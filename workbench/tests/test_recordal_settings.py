@@ -1,7 +1,9 @@
 """Choosing the procedure for recordal, and the offices' processing times, without YAML."""
 
+from ipchain.scenario.files import find_scenario
 from tests.support.workbench.checks import rewrite, text_of
 from tests.support.workbench.dated_stories import start
+from tests.support.workbench.tasks import open_link
 
 
 def test_the_procedure_and_the_processing_times_decide_where_a_sale_is_effective(user):
@@ -54,8 +56,7 @@ def test_an_office_is_removed_with_the_switch_of_its_processing_time(user):
 
 
 def test_a_processing_time_gives_dates_to_a_story_that_is_timed_by_the_run(user):
-    user.go("licence-before-the-sale")
-    user.answer()
+    open_link(user, find_scenario("licence-before-the-sale").raw.decode())
     user.press("All settings")
     user.press("+ Setting")
     user.page.locator("dialog b", has_text="Processing time").first.click()

@@ -1,13 +1,13 @@
 """The front page's search, without a browser: members' words find their scenarios, and other topics are refused."""
 
-import runpy
+import json
 
 import pytest
 
 from ipchain.scenario.describing.lexicon import build_lexicon
 from ipchain.sentences.glossary import load_glossary
-from ipchain.tools.workbench.description import describe_format
-from tests.support.workbench.in_node import WORKBENCH, call_in_node
+from tests.support.workbench.in_node import call_in_node
+from tests.support.workbench.users import SITE
 
 SEARCH = """({ index, offices, queries }) => {
   const finder = new Finder(index, offices);
@@ -97,18 +97,18 @@ def split(words):
 
 
 @pytest.fixture(scope="module")
-def index():
-    return runpy.run_path(str(WORKBENCH / "search_index.py"))["build_search_index"]()
+def site():
+    """The build's `SITE`. Its index has every shipped file, whichever questions were played."""
+    script = (SITE / "site.js").read_text(encoding="utf-8")
+    return json.JSONDecoder().raw_decode(script.removeprefix("var SITE = "))[0]
 
 
 @pytest.fixture(scope="module")
-def search(index):
-    offices = {
-        code: [*office["name"].values(), *office["knownAs"]] for code, office in describe_format()["offices"].items()
-    }
+def search(site):
+    offices = {code: [*office["name"].values(), *office["knownAs"]] for code, office in site["offices"].items()}
 
     def search_all(queries):
-        argument = {"index": index, "offices": offices, "queries": list(queries)}
+        argument = {"index": site["search"], "offices": offices, "queries": list(queries)}
         return dict(zip(queries, call_in_node('import { Finder } from "./finder";', SEARCH, argument), strict=True))
 
     return search_all
@@ -164,8 +164,8 @@ def test_a_known_word_beside_an_unknown_one_finds_only_the_nearest(search):
     assert "double-sale" in result["questions"]
 
 
-def test_the_keys_of_the_glossary_are_words_of_the_format_or_of_a_shipped_file(index):
-    used = {key for document in index["documents"] for key in document["keys"]}
+def test_the_keys_of_the_glossary_are_words_of_the_format_or_of_a_shipped_file(site):
+    used = {key for document in site["search"]["documents"] for key in document["keys"]}
     keys = {key for row in load_glossary() for key in row.format_keys}
 
     assert {key for key in keys - used if key.rpartition("=")[2] not in build_lexicon()} == set()

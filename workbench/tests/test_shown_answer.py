@@ -5,19 +5,12 @@ import pytest
 from ipchain.scenario.files import find_scenario
 from tests.support.paths import ROOT
 from tests.support.workbench.checks import accessibility_findings, rewrite
-from tests.support.workbench.tasks import link
-from tests.support.workbench.users import PHONE, Mouse, resize
+from tests.support.workbench.stories import SHORT_CABLE_CUT
+from tests.support.workbench.sweeps import broad
+from tests.support.workbench.tasks import link, open_link
+from tests.support.workbench.users import PHONE, resize
 
 RESULTS = ".headline, .because, .also, .measures, .comparison, .expectations, .outcome, iframe, .head .now *"
-
-
-@pytest.fixture
-def without_python(browser, address):
-    with browser.new_context() as context:
-        context.add_init_script("delete window.WebAssembly")
-        user = Mouse(context.new_page())
-        user.page.goto(address)
-        yield user
 
 
 def list_results(user):
@@ -29,7 +22,7 @@ def search(user, query):
     user.page.locator("[type=search]").fill(query)
 
 
-@pytest.mark.parametrize("name", ["cable-cut", "a-third-stays-away"])
+@pytest.mark.parametrize("name", ["cable-cut", broad("a-third-stays-away")])
 def test_a_scenario_with_an_error_has_no_answer_until_it_is_mended(user, name):
     user.go(name)
     answer = user.answer()
@@ -112,15 +105,8 @@ def test_the_search_lists_an_edited_case_without_the_shipped_answer(without_pyth
     assert answer not in user.see(entry)
 
 
-@pytest.mark.parametrize("query", ["优先权停机", "priority downtime"])
-def test_downtime_also_finds_an_office_that_is_cut_off(without_python, query):
-    search(without_python, query)
-
-    assert without_python.read(".all a[href='#priority-outage']")
-
-
 def test_a_rename_is_described_as_a_rename(user):
-    user.go("cable-cut")
+    open_link(user, SHORT_CABLE_CUT)
     user.press("All settings")
     user.type("Party 1", "Kestrel Tools")
     user.answer()

@@ -15,10 +15,12 @@ import ipchain
 from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.scenario.files import find_scenario
 from tests.support.paths import ROOT
+from tests.support.workbench.checks import read_trace_hash, text_of
+from tests.support.workbench.sweeps import broad
 from tests.support.workbench.tasks import link
-from tests.support.workbench.users import IS_SETTLED, Mouse
+from tests.support.workbench.users import DISCARD, Mouse
 
-SHIPPED = find_scenario("cable-cut").raw.decode()
+SHIPPED = find_scenario("goods-at-customs").raw.decode()
 SMALL = "ipchain: 1\ntitle: Small\noffices: [EM, FR, DE]\nduration: 20 s\n"
 MINE, THEIRS = "# mine\n", "# theirs\n"
 
@@ -36,6 +38,7 @@ UNDO_OF_ALL_EDITS = """addEventListener("keydown", ({ key, repeat }) => {
 });"""
 """A planted bug: one Undo takes back every edit."""
 
+COMPLETE_ADDRESS = "() => !location.hash.endsWith('/') && location.href"
 PRESS = """(key) => {
   const controls = [...document.querySelectorAll(".bar button, dialog b")];
   controls.find((control) => control.textContent === SITE.words.en.page[key])?.click();
@@ -78,7 +81,7 @@ class Tab(Mouse):
             self.run(PRESS, key)
 
     def copy_address(self):
-        return self.wait("() => !location.hash.endsWith('/') && location.href")
+        return self.wait(COMPLETE_ADDRESS)
 
     def list_versions(self, name):
         """The texts that the front page leads to: the user's own scenarios, and the shipped one of this name."""
@@ -132,15 +135,17 @@ def unpack(address):
 
 
 @pytest.mark.parametrize("is_link", [True, False], ids=["link", "stored"])
-def test_an_older_edition_is_removed_when_a_scenario_opens(new_browser, is_link):
+def test_an_older_edition_is_removed_when_a_scenario_opens(user, is_link):
     older = f"{SMALL}law: 2027-01\n"
-    set_item = f"localStorage.setItem(`ipchain:${{location.pathname}}:story:theirs`, {json.dumps(older)});"
-    store = f"if (window === top && location.protocol !== 'about:') {set_item}"  # other documents have no storage
-    tab = new_browser("")(link(older)) if is_link else new_browser(store)("theirs")
+    if is_link:
+        user.go(link(older))
+    else:
+        user.run("(text) => localStorage.setItem(`ipchain:${location.pathname}:story:kept`, text)", older)
+        user.go("kept")
 
-    sentence = tab.run("() => SITE.words.en.page['older-edition']").format(edition=NEWEST_EDITION)
-    tab.wait(f"() => document.querySelector('p.note').textContent === {json.dumps(sentence)}")
-    assert tab.text() == SMALL
+    sentence = user.run("() => SITE.words.en.page['older-edition']").format(edition=NEWEST_EDITION)
+    user.wait("(sentence) => document.querySelector('p.note').textContent === sentence", sentence)
+    assert text_of(user) == SMALL
 
 
 def test_a_link_withholds_a_confidential_text_that_the_browser_keeps(new_tab, new_browser):
@@ -156,46 +161,45 @@ def test_a_link_withholds_a_confidential_text_that_the_browser_keeps(new_tab, ne
     assert new_browser()(tabs[0].copy_address()).text() == withheld
 
 
-def test_a_colleague_who_started_the_same_scenario_does_not_replace_mine(new_tab, new_browser):
-    me, colleague = new_tab(), new_browser()()
-    start_nova_in_japan(me)
-    start_nova_in_japan(colleague)
-    mine, theirs = me.append(MINE), colleague.append(THEIRS)
+def test_a_colleague_who_started_the_same_scenario_does_not_replace_mine(new_tab):
+    me = new_tab()
+    theirs = start_nova_in_japan(me) + THEIRS
+    mine = me.append(MINE)
 
-    second = new_tab(colleague.copy_address())
+    second = new_tab(link(theirs, "nova-jp"))
     assert second.text() == theirs
     assert second.says("other-version", "nova-jp~2")
     me.reload()
     second.reload()
     assert (me.text(), second.text()) == (mine, theirs)
-    assert new_tab(colleague.copy_address()).list_versions("nova-jp") == [mine, theirs], "and no further copy"
+    me.open(link(theirs, "nova-jp"))
+    assert me.list_versions("nova-jp") == [mine, theirs], "and no further copy"
 
 
 def test_a_link_or_file_leaves_the_edits_of_a_shipped_scenario(new_tab, tmp_path):
-    file = tmp_path / "cable-cut.ipchain.yaml"
+    file = tmp_path / "goods-at-customs.ipchain.yaml"
     file.write_text(SMALL, newline="\r\n")
-    tab = new_tab("cable-cut")
+    tab = new_tab("goods-at-customs")
     tab.append(MINE)
-    tab.open(link(SHIPPED + THEIRS, "cable-cut"))
+    tab.open(link(SHIPPED + THEIRS, "goods-at-customs"))
     for _ in range(2):
         tab.go("")
         tab.give("Open a file", file)
         assert tab.text() == SMALL
     tab.reload()
 
-    assert tab.list_versions("cable-cut") == sorted([SHIPPED + MINE, SHIPPED + THEIRS, SMALL])
+    assert tab.list_versions("goods-at-customs") == sorted([SHIPPED + MINE, SHIPPED + THEIRS, SMALL])
 
 
-def test_a_second_version_has_the_files_and_the_trace_hash_of_its_name(new_browser):
-    text = find_scenario("two-registers").raw.decode()
-    tab = new_browser(script="")("two-registers")
-    tab.append(MINE)
-    tab.open(link(text + THEIRS, "two-registers"))
-    tab.answer()
+def test_a_second_version_has_the_files_and_the_trace_hash_of_its_name(user):
+    text = find_scenario("office-joins").raw.decode()
+    user.run("(text) => localStorage.setItem(`ipchain:${location.pathname}:story:office-joins`, text)", text + MINE)
+    user.go(link(text + THEIRS, "office-joins"))
+    user.see(".question")
+    user.answer()
 
-    assert tab.says("other-version", "two-registers~2")
-    shown = tab.run("() => document.querySelector('.because code').textContent")
-    assert shown == ipchain.run("two-registers").trace_hash
+    assert "office-joins~2" in user.read("p.note")
+    assert read_trace_hash(user) == ipchain.run("office-joins").trace_hash
 
 
 def test_the_links_and_stored_scenarios_of_releases_open(new_tab):
@@ -218,41 +222,38 @@ def test_the_links_and_stored_scenarios_of_releases_open(new_tab):
 
 @pytest.mark.parametrize(
     ("fragment", "edit"),
-    [("part-of-a-mark", ""), ("part-of-a-mark", THEIRS), (link(SMALL, "part-of-a-mark"), "")],
+    [broad("goods-at-customs", ""), ("goods-at-customs", THEIRS), broad(link(SMALL, "goods-at-customs"), "")],
     ids=["shipped", "edited", "link"],
 )
 def test_the_address_gives_the_text_shown_even_to_a_receiver_with_own_edits(new_tab, new_browser, fragment, edit):
-    mine = new_tab("part-of-a-mark").append(MINE)
+    mine = new_tab("goods-at-customs").append(MINE)
     sender = new_browser()(fragment)
     shown = sender.append(edit)
 
     assert new_tab(sender.copy_address()).text() == shown
-    assert new_tab("part-of-a-mark").text() == mine
+    assert new_tab("goods-at-customs").text() == mine
 
 
-def test_the_address_does_not_pass_off_a_shipped_register_as_the_users_own(new_browser, tmp_path):
+def test_the_address_does_not_pass_off_a_shipped_register_as_the_users_own(user, tmp_path):
+    """`test_shown_answer.py` shows that a page which gets such a text asks for the file."""
     shipped = ROOT / "scenarios" / "use-cases" / "office-joins.csv"
     own = tmp_path / shipped.name
     own.write_bytes(shipped.read_bytes().replace(b"BOREALIS", b"KESTREL"))
-    read_hash = "() => document.querySelector('.because code').textContent"
-    sender = new_browser(script="")("office-joins")
-    shipped_hash = sender.run(read_hash)
-    sender.give("Choose a file", own)
-    sender.wait(f"(hash) => ({read_hash})() !== hash", shipped_hash)
+    user.go("office-joins")
+    user.answer()
+    shipped_hash = read_trace_hash(user)
+    user.give("Choose a file", own)
+    user.see(".what-changed")
+    user.answer()
 
-    receiver = new_browser(script="")(sender.copy_address())
-    receiver.wait(IS_SETTLED)
-    assert own.name in receiver.read(".problem")
-    receiver.give("Choose a file", own)
-    receiver.see("main:not(.stale)")
-    assert receiver.run(read_hash) == sender.run(read_hash)
-
-    sender.discard()
-    assert sender.run(read_hash) == shipped_hash
+    assert read_trace_hash(user) != shipped_hash
+    assert f"files: own-{own.name}" in unpack(user.wait(COMPLETE_ADDRESS))
+    user.run(DISCARD)
+    assert read_trace_hash(user) == shipped_hash
 
 
 def test_in_the_moment_of_an_edit_the_address_is_no_link_to_the_earlier_text(new_tab, new_browser):
-    tab = new_tab("cable-cut")
+    tab = new_tab("goods-at-customs")
     tab.text()
     tab.copy_address()
     address = tab.run("""() => {
@@ -272,9 +273,9 @@ def test_a_slow_reload_right_after_an_edit_shows_the_edit(new_tab, address):
         time.sleep(2)  # meanwhile the old page completes its address
         request.continue_()
 
-    tab = new_tab("cable-cut")
+    tab = new_tab("goods-at-customs")
     tab.append(MINE)
-    tab.open(link(SMALL, "cable-cut"))
+    tab.open(link(SMALL, "goods-at-customs"))
     tab.page.route(address, answer_slowly)
     edited = tab.append(THEIRS)
     tab.page.reload()
@@ -285,21 +286,21 @@ def test_a_slow_reload_right_after_an_edit_shows_the_edit(new_tab, address):
 
 
 def test_a_reload_keeps_the_text_of_a_slot_that_has_the_focus(new_tab):
-    tab = new_tab("customs-asks")
+    tab = new_tab("goods-at-customs")
     tab.press("All settings")
     tab.find("Party 1", "body").click()
     tab.page.keyboard.type("Kestrel")
     tab.reload()
 
     assert "Kestrel" in tab.text()
-    assert len(tab.list_versions("customs-asks")) == 1
+    assert len(tab.list_versions("goods-at-customs")) == 1
 
 
 def test_a_cut_link_does_not_open_the_story_that_the_tab_showed_before(new_tab, address):
-    tab = new_tab("cable-cut")
+    tab = new_tab("goods-at-customs")
     tab.append(MINE)
     tab.page.goto("about:blank")
-    tab.page.goto(f"{address}#cable-cut/1/")
+    tab.page.goto(f"{address}#goods-at-customs/1/")
     tab.see("main")
     assert tab.says("bad-link")
 
@@ -338,31 +339,33 @@ def test_back_does_not_restore_a_removed_scenario(new_tab):
 
 
 def test_two_tabs_keep_both_edits_and_say_so_while_the_user_types_on(new_tab):
-    first, second = new_tab("cable-cut"), new_tab("cable-cut")
+    first, second = new_tab("goods-at-customs"), new_tab("goods-at-customs")
     second.copy_address()
     first.append(MINE)
     second.text()
     second.page.locator("textarea").press("Control+End")
     second.page.keyboard.type(THEIRS)
 
-    assert second.says("other-tab", "cable-cut~2")
+    assert second.says("other-tab", "goods-at-customs~2")
     second.page.go_back()
     assert second.text() == SHIPPED + THEIRS
-    assert new_tab().list_versions("cable-cut") == [SHIPPED + MINE, SHIPPED + THEIRS]
+    assert new_tab().list_versions("goods-at-customs") == [SHIPPED + MINE, SHIPPED + THEIRS]
 
 
-@pytest.mark.parametrize("take_back", [Tab.discard, lambda tab: tab.press("Undo")], ids=["discard", "undo"])
+@pytest.mark.parametrize("take_back", [Tab.discard, broad(lambda tab: tab.press("Undo"))], ids=["discard", "undo"])
 def test_taking_back_an_edit_leaves_the_later_one_of_another_tab(new_tab, take_back):
-    first = new_tab("cable-cut")
+    first = new_tab("goods-at-customs")
     first.append(MINE)
-    theirs = new_tab("cable-cut").append(THEIRS)
+    theirs = new_tab("goods-at-customs").append(THEIRS)
     take_back(first)
 
     assert first.text() == SHIPPED
-    assert first.list_versions("cable-cut") == [theirs]
+    assert first.list_versions("goods-at-customs") == [theirs]
 
 
-@pytest.mark.parametrize(("name", "start"), [("cable-cut", SHIPPED), ("own", SMALL)], ids=["shipped", "own"])
+@pytest.mark.parametrize(
+    ("name", "start"), [broad("goods-at-customs", SHIPPED), ("own", SMALL)], ids=["shipped", "own"]
+)
 def test_a_reload_shows_what_another_tab_has_added_and_makes_no_copy(new_tab, name, start):
     first = new_tab(link(start, name))
     mine = first.append(MINE)
@@ -379,7 +382,7 @@ def test_a_reload_shows_what_another_tab_has_added_and_makes_no_copy(new_tab, na
 
 
 def test_a_reload_shows_the_address_if_its_text_could_not_be_stored(new_tab):
-    tab = new_tab("cable-cut")
+    tab = new_tab("goods-at-customs")
     tab.append(MINE)
     tab.run(f"() => {{ {FULL_STORAGE} }}")
     newest = tab.append(THEIRS)
@@ -399,14 +402,14 @@ def test_a_new_scenario_does_not_take_a_name_that_another_tab_has_used(new_tab):
     assert second.list_versions("nova-jp") == [fresh, mine]
 
 
-@pytest.mark.parametrize("script", [FULL_STORAGE, BLOCKED_STORAGE], ids=["full", "blocked"])
+@pytest.mark.parametrize("script", [broad(FULL_STORAGE), BLOCKED_STORAGE], ids=["full", "blocked"])
 def test_without_storage_the_page_warns_and_keeps_the_texts_while_it_is_open(new_browser, script):
-    tab = new_browser(WITHOUT_PYTHON + script)("cable-cut")
+    tab = new_browser(WITHOUT_PYTHON + script)("goods-at-customs")
     assert not tab.read("p.note")
     tab.append(MINE)
     assert tab.says("not-stored")
-    tab.open(link(SMALL, "cable-cut"))
-    assert tab.list_versions("cable-cut") == sorted([SHIPPED + MINE, SMALL])
+    tab.open(link(SMALL, "goods-at-customs"))
+    assert tab.list_versions("goods-at-customs") == sorted([SHIPPED + MINE, SMALL])
 
     prompts = []
     tab.page.on("dialog", lambda dialog: (prompts.append(dialog.type), dialog.accept()))
@@ -420,7 +423,7 @@ def test_without_storage_the_page_warns_and_keeps_the_texts_while_it_is_open(new
 
 
 def test_after_a_reload_undo_takes_back_only_new_edits_and_discarding_is_offered(new_tab):
-    tab = new_tab("customs-asks")
+    tab = new_tab("goods-at-customs")
     tab.press("All settings")
     tab.type("Party 1", "Kestrel Tools")
     tab.type("Party 2", "Old Mill")
@@ -437,14 +440,14 @@ def test_after_a_reload_undo_takes_back_only_new_edits_and_discarding_is_offered
 
 
 def test_undo_does_not_take_back_a_link_or_the_edits_of_another_tab(new_tab):
-    first = new_tab(link(SHIPPED + MINE, "cable-cut"))
+    first = new_tab(link(SHIPPED + MINE, "goods-at-customs"))
     first.undo()
     assert first.text() == SHIPPED + MINE
 
     first.append(MINE)
-    newest = new_tab("cable-cut").append(THEIRS)
+    newest = new_tab("goods-at-customs").append(THEIRS)
     first.wait("(text) => Object.values(localStorage).includes(text)", newest)
-    first.open("cable-cut")
+    first.open("goods-at-customs")
     first.undo()
     assert first.text() == newest
 
@@ -478,7 +481,7 @@ class RandomUser:
         self.new_tab = new_tab
         self.folder = folder
         self.rng = random.Random(seed)
-        self.story_name, self.start = self.rng.choice([("cable-cut", SHIPPED), ("own", SMALL)])
+        self.story_name, self.start = self.rng.choice([("goods-at-customs", SHIPPED), ("own", SMALL)])
         self.tabs = [new_tab(link(self.start, self.story_name))]
         self.expected = set()
         self.edits = set()
@@ -584,7 +587,7 @@ class RandomUser:
         tab.page.go_back()
 
 
-@pytest.mark.parametrize("seed", range(2))
+@pytest.mark.parametrize("seed", [0, broad(1)])
 def test_random_edits_undos_files_links_and_tabs_lose_no_text(new_tab, seed, tmp_path):
     assert RandomUser(new_tab, seed, tmp_path).find_lost_texts() == set()
 

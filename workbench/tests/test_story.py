@@ -5,37 +5,27 @@ import re
 import pytest
 
 import ipchain
-from tests.support.workbench.checks import accessibility_findings, downloaded, text_of, wrong_hints
-from tests.support.workbench.tasks import CABLE_CUT, PRIORITY_OUTAGE, add_step, link, open_link
-from tests.support.workbench.users import PHONE, Mouse, resize
+from ipchain.scenario.files import find_scenario
+from tests.support.workbench.checks import IS_AS_HINTED, accessibility_findings, downloaded, text_of, wrong_hints
+from tests.support.workbench.stories import ONE_PARTY
+from tests.support.workbench.sweeps import broad
+from tests.support.workbench.tasks import PRIORITY_OUTAGE, add_step, link, open_link
+from tests.support.workbench.users import PHONE, resize
 
 BOTTOM = "(css) => document.querySelector(css).getBoundingClientRect().bottom"
 ROWS = "() => [...document.querySelectorAll('.event')].map((row) => row.id)"
 
-ONE_PARTY = """\
-ipchain: 1
-title: One party
-offices: [DE, FR, IT]
-parties: {ann: {name: Ann, home: DE}}
-duration: 2 min
-steps:
-  - {at: 5 s, register: {right: nova, kind: trade-mark, at_office: DE, owner: ann, words: NOVA}}
-ask: {owner: nova}
-"""
-
 
 @pytest.fixture
-def without_python(browser, address):
-    """A user at a laptop, who has `priority-race` open."""
-    with browser.new_context(viewport={"width": 1366, "height": 768}) as context:
-        context.add_init_script("delete globalThis.WebAssembly")
-        user = Mouse(context.new_page())
-        user.page.goto(f"{address}#priority-race")
-        user.see(".hint")
-        yield user
+def reader(without_python):
+    """A user at a laptop, who has `priority-race` open and no Python."""
+    resize(without_python.page, {"width": 1366, "height": 768})
+    without_python.go("priority-race")
+    without_python.see(".hint")
+    return without_python
 
 
-@pytest.mark.parametrize("name", ["priority-race", "two-registers"])
+@pytest.mark.parametrize("name", ["priority-outage", broad("priority-race"), broad("two-registers")])
 def test_every_switch_gives_the_answer_of_its_hint_without_python(without_python, name):
     count, wrong = wrong_hints(without_python, name)
 
@@ -43,28 +33,24 @@ def test_every_switch_gives_the_answer_of_its_hint_without_python(without_python
     assert wrong == []
 
 
-def test_a_planted_wrong_answer_of_a_switch_is_found(without_python):
-    without_python.run("""() => {
+def test_a_planted_wrong_answer_of_a_switch_is_found(reader):
+    reader.run("""() => {
       const { thrown } = STORIES["priority-race"];
       thrown["japan-cut-off"] = thrown["first-patent"];
     }""")
 
-    assert wrong_hints(without_python, "priority-race")[1] == ["switch-japan-cut-off"]
+    assert not reader.run(IS_AS_HINTED, "switch-japan-cut-off")
 
 
-def test_priority_race_has_its_answer_its_bars_and_its_rows_in_the_window_of_a_laptop(without_python):
-    slider = without_python.page.frame_locator("#picture").get_by_role("slider").bounding_box()
+def test_priority_race_has_its_answer_its_bars_and_its_rows_in_the_window_of_a_laptop(reader):
+    slider = reader.page.frame_locator("#picture").get_by_role("slider").bounding_box()
 
     assert slider["y"] + slider["height"] < 768
-    assert without_python.run(BOTTOM, ".work .end") <= 768
+    assert reader.run(BOTTOM, ".work .end") <= 768
 
 
-def test_a_fault_that_spans_a_jump_shows_its_days(without_python):
-    assert "13 to 16 July 2026" in without_python.see("#faults-0 .period")
-
-
-def test_the_title_stays_and_no_row_says_that_there_is_nothing_to_ask(without_python):
-    user = without_python
+def test_the_title_stays_and_no_row_says_that_there_is_nothing_to_ask(reader):
+    user = reader
 
     assert user.read("h1") == ipchain.load("priority-race").title
     assert not user.read("#steps-5 .hint")
@@ -72,9 +58,9 @@ def test_the_title_stays_and_no_row_says_that_there_is_nothing_to_ask(without_py
     assert user.page.locator("#steps-5 .switch").get_attribute("title")
 
 
-def test_a_fault_that_spans_a_jump_takes_a_length_in_days(user):
+def test_a_fault_that_spans_a_jump_shows_its_days_and_takes_a_length_in_days(user):
     user.go("priority-race")
-    user.see(".question")
+    assert "13 to 16 July 2026" in user.see("#faults-0 .period")
     assert user.page.locator("#faults-0 .lasting input").input_value() == "3 days"
     user.type("for", "1 day", "#faults-0")
 
@@ -82,23 +68,26 @@ def test_a_fault_that_spans_a_jump_takes_a_length_in_days(user):
     assert "13 to 14 July 2026" in user.read("#faults-0 .period")
 
 
-def test_the_changes_that_the_file_lists_are_shown(user):
-    user.go("double-sale")
+@pytest.mark.parametrize(("name", "switch_count"), [("goods-at-customs", 1), broad("double-sale", 0)])
+def test_the_changes_that_the_file_lists_are_shown(user, name, switch_count):
+    user.go(name)
     user.hints()
-    causes = ipchain.run("double-sale").answer.questions[0].but_for
+    causes = ipchain.run(name).answer.questions[0].but_for[switch_count:]
 
+    assert causes
     # The page names a right without quotes.
     assert [cause.said.en.replace('"', "") for cause in causes] == user.read(".but-for dd > p").splitlines()
 
 
-def test_a_row_shows_a_caption_that_names_another_actor_but_none_that_repeats_it(user):
-    user.go("holders-key")
+def test_a_row_shows_a_caption_that_names_another_actor_but_none_that_repeats_it(without_python):
+    user = without_python
+    user.go(link(find_scenario("holders-key").raw.decode()))
 
     assert "thief" in user.see("#steps-1")
     assert not user.read("#steps-0 .caption")
 
 
-@pytest.mark.parametrize("act", ["Assignment", "Correction"])
+@pytest.mark.parametrize("act", ["Assignment", broad("Correction")])
 def test_an_act_that_needs_another_party_adds_one(user, act):
     open_link(user, ONE_PARTY)
     add_step(user, act)
@@ -107,16 +96,16 @@ def test_an_act_that_needs_another_party_adds_one(user, act):
     assert user.see(".parties")
 
 
-def test_a_switch_stays_under_the_pointer_and_its_second_click_restores_the_shipped_story(without_python):
-    user = without_python
+def test_a_switch_stays_under_the_pointer_and_its_second_click_restores_the_shipped_story(reader):
+    user = reader
     box = user.page.locator("#faults-0 .switch").bounding_box()
     for shown in (".what-changed", "main:not(:has(.what-changed))"):
         user.page.mouse.click(box["x"] + 9, box["y"] + 9)
         assert user.see(shown)
 
 
-def test_no_hint_outlasts_an_edit(without_python):
-    user = without_python
+def test_no_hint_outlasts_an_edit(reader):
+    user = reader
     user.type("for", "2 s", "#faults-0")
 
     assert user.see(".outdated-mark")
@@ -124,8 +113,8 @@ def test_no_hint_outlasts_an_edit(without_python):
     assert not user.read(".but-for")
 
 
-def test_steps_that_do_not_matter_are_folded_and_a_number_moves_the_playhead(without_python):
-    user = without_python
+def test_steps_that_do_not_matter_are_folded_and_a_number_moves_the_playhead(reader):
+    user = reader
     shown, fold = user.run(ROWS), user.read(".fold")
     user.press(fold)
     assert len(user.run(ROWS)) == 14 == len(shown) + int(fold.split()[0])
@@ -137,11 +126,10 @@ def test_steps_that_do_not_matter_are_folded_and_a_number_moves_the_playhead(wit
     assert user.see("#steps-5.here")
 
 
-@pytest.mark.broad
 def test_the_slots_of_the_question_and_its_kind_can_be_changed(user):
-    user.press(CABLE_CUT)
-    user.choose("Question: office", "EUIPO")
-    assert "Aurora Foods" not in user.answer()
+    open_link(user, ONE_PARTY)
+    user.choose("Question: office", "DPMA")
+    assert "Ann" in user.answer()
     assert not user.read(".before"), "the earlier answer was to another question"
 
     user.press("More for the question")
@@ -152,9 +140,8 @@ def test_the_slots_of_the_question_and_its_kind_can_be_changed(user):
     assert "as_of: 2050-05-01" in text_of(user)
 
 
-@pytest.mark.broad
 def test_a_setting_can_be_added_changed_and_switched_off(user):
-    user.press(CABLE_CUT)
+    open_link(user, f"{ONE_PARTY}consensus: {{protocol: raft}}\n")
     user.press("All settings")
     user.choose("Effective date", "the date of entry")
     user.press("+ Setting")
@@ -164,7 +151,7 @@ def test_a_setting_can_be_added_changed_and_switched_off(user):
     user.press("Switch: Effective date")
 
     user.answer()
-    assert "first_leader: EM" in (text := text_of(user))
+    assert "first_leader: DE" in (text := text_of(user))
     assert "switched_off: [dated_by]" in text
 
 
@@ -200,7 +187,6 @@ def test_short_forms_and_names_have_their_slots_and_keep_their_spelling(user):
     assert re.search(r"id: clock-skew-1\n.*clock_skew: \{.*offset: ", text, re.DOTALL)
 
 
-@pytest.mark.broad
 def test_the_other_answers_that_an_edit_changed_are_one_click_away(user):
     user.press(PRIORITY_OUTAGE)
     user.press("Had JPO stayed connected")
@@ -209,8 +195,8 @@ def test_the_other_answers_that_an_edit_changed_are_one_click_away(user):
     assert "13 July 2036" in user.see(".differences")
 
 
-def test_back_leads_from_the_report_to_the_story(without_python):
-    user = without_python
+def test_back_leads_from_the_report_to_the_story(reader):
+    user = reader
     user.press("Report")
     user.see(".page iframe")
     user.page.go_back()
@@ -218,8 +204,8 @@ def test_back_leads_from_the_report_to_the_story(without_python):
     assert user.see("#steps-0")
 
 
-def test_on_a_phone_the_answer_stays_in_sight_of_the_switches(without_python):
-    user = without_python
+def test_on_a_phone_the_answer_stays_in_sight_of_the_switches(reader):
+    user = reader
     resize(user.page, PHONE)
     assert not user.read(".head")
     user.press("Switch: fault 1")
@@ -230,7 +216,7 @@ def test_on_a_phone_the_answer_stays_in_sight_of_the_switches(without_python):
     assert accessibility_findings(user.page) == []
 
 
-@pytest.mark.parametrize("name", ["cable-cut", "priority-race"], ids=["issued-by-a-step", "on-the-asked-right"])
+@pytest.mark.parametrize("name", ["cable-cut", broad("priority-race")], ids=["issued-by-a-step", "on-the-asked-right"])
 def test_a_story_saves_a_certificate_that_verifies_with_its_keys(user, name):
     user.go(name)
     user.press("Save")
@@ -238,23 +224,3 @@ def test_a_story_saves_a_certificate_that_verifies_with_its_keys(user, name):
     certificate, keys = (downloaded(user, file)[1].encode() for file in user.see(".files button").splitlines())
 
     assert ipchain.verify(certificate, keys).verdict == "demonstration"
-
-
-def test_an_earlier_answer_of_a_comparison_says_that_it_had_other_seeds(user):
-    user.run("""() => {
-      SITE.questions.find(({ name }) => name === "a-third-stays-away").answer.basis = { en: "all seeds" };
-    }""")
-    user.go("a-third-stays-away")
-    user.type("turnout", "100 %")
-    user.answer()
-
-    assert user.run("() => SITE.words.en.page['other-seeds']") in user.read(".what-changed .before")
-
-
-def test_a_comparison_has_rows_with_hints_and_answers_an_edit(user):
-    user.go("a-third-stays-away")
-    before = user.see(".setting .hint") and user.answer()
-    user.type("turnout", "100 %")
-
-    assert user.answer() != before
-    assert user.read(".what-changed .before b")

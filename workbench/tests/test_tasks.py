@@ -5,31 +5,20 @@ import pytest
 from tests.support.workbench.checks import accessibility_findings, is_wider_than_the_screen
 from tests.support.workbench.tasks import (
     TASKS,
-    add_a_partition,
-    answer_kenyas_question_and_use_the_file_on_the_command_line,
     change_the_buyer,
     check_a_certificate_and_a_forged_one,
-    drop_a_register,
-    get_advice,
     give_a_step_its_day,
-    let_a_court_undo_a_forged_sale,
-    open_a_shared_link,
     switch_off_the_partition_then_the_dating_rule,
 )
 from tests.support.workbench.users import DESK, PHONE, Keyboard, Mouse, resize
 
 BY_MOUSE_IN_CI = (
-    answer_kenyas_question_and_use_the_file_on_the_command_line,
     check_a_certificate_and_a_forged_one,
-    drop_a_register,
-    get_advice,
     give_a_step_its_day,
-    let_a_court_undo_a_forged_sale,
-    open_a_shared_link,
     switch_off_the_partition_then_the_dating_rule,
 )
-BY_KEYBOARD_IN_CI = (add_a_partition, change_the_buyer)
-"""CI has one task for each capability; the release check has every task in both ways."""
+BY_KEYBOARD_IN_CI = (change_the_buyer,)
+"""The other files show what the further tasks use. The release check has every task in both ways."""
 
 
 def list_cases():

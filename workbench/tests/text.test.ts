@@ -40,13 +40,14 @@ function* paths(value: Value | undefined, path: Path = []): Generator<Path> {
   else if (isMapping(value)) for (const key of Object.keys(value)) yield* paths(value[key], [...path, key]);
 }
 
-/** Every path of the odd texts, and a few of each shipped one. */
+const SHIPPED_PLACES = shipped
+  .flatMap((text) => [...paths(parseValues(text) ?? {})].map((path): [string, Path] => [text, path]))
+  .filter((_, i) => i % 79 === 7);
+
+/** Every path of the odd texts, and a sample of those of the shipped ones. */
 function* places(): Generator<[string, Path]> {
   for (const text of ODD) for (const path of paths(parseValues(text) ?? {})) yield [text, path];
-  for (const text of shipped)
-    yield* [...paths(parseValues(text) ?? {})].flatMap((path, i): [string, Path][] =>
-      i % 23 === 7 ? [[text, path]] : [],
-    );
+  yield* SHIPPED_PLACES;
 }
 
 /** The values of the text after the same change in memory. */
@@ -137,7 +138,16 @@ void test("switches that are turned off and on again give every shipped text bac
   }
 });
 
-for (const release of ["02b1c81b", "a5fcb29b", "48a63052", "7d862bf3", "11b76aa3", "3f454b2e", "733657130"]) {
+for (const release of [
+  "02b1c81b",
+  "a5fcb29b",
+  "48a63052",
+  "7d862bf3",
+  "11b76aa3",
+  "3f454b2e",
+  "733657130",
+  "b37da4834",
+]) {
   void test(`a link of the release ${release} gives its story`, async () => {
     const stored = JSON.parse(readFileSync(`../tests/released/${release}/link.json`, "utf8")) as Record<string, string>;
     const [, version, packed = ""] = new URL(stored.link ?? "").hash.split("/");

@@ -46,6 +46,10 @@ def text_of(user):
     return user.run("() => document.querySelector('textarea').value")
 
 
+def read_trace_hash(user):
+    return user.run("() => document.querySelector('.because code').textContent")
+
+
 def downloaded(user, button):
     with user.page.expect_download() as download:
         user.press(button)

@@ -13,7 +13,7 @@ from tests.support.requirements import require
 
 SITE = ROOT / "dist" / "workbench"
 BUILT_QUESTIONS = "() => SITE.questions.map((question) => question.name)"
-"""CI builds only those in `questions.txt`. A test that needs the whole gallery is `broad`."""
+"""CI builds only those in `questions.txt`. A case that needs another question is `broad`."""
 DESK, PHONE = {"width": 1366, "height": 860}, {"width": 390, "height": 844}
 PATIENCE_S = 240
 
@@ -43,6 +43,16 @@ GO = """(fragment) => new Promise((resolve) => {
 """Ends when the page has heard of the new address, so that it does not move the focus later."""
 
 TWO_FRAMES = "() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))"
+
+POLL = """async (argument) => {
+  const end = Date.now() + 1000;
+  for (;;) {
+    const value = (FUNCTION)(argument);
+    if ((Array.isArray(value) ? value.length : value) || Date.now() > end) return value;
+    await new Promise((resolve) => setTimeout(resolve, 25));
+  }
+}"""
+"""Tries a function for a second. Each call from outside the page takes processor time from the page's Python."""
 
 FORGET_THE_SEARCH = """() => {
   const field = document.querySelector(".front [type=search]");
@@ -102,10 +112,13 @@ class User:
     def run(self, function, argument=None):
         raise NotImplementedError
 
+    def _poll(self, function, argument):
+        return self.run(function, argument)
+
     def wait(self, function, argument=None):
         """What the function returns as soon as that is true."""
         until = time.monotonic() + PATIENCE_S
-        while not (value := self.run(function, argument)):
+        while not (value := self._poll(function, argument)):
             assert time.monotonic() < until, (
                 f"waited in vain for {argument or function}: {self.read('p.note, #answer')}"
             )
@@ -149,6 +162,9 @@ class Mouse(User):
 
     def run(self, function, argument=None):
         return self.page.evaluate(function, argument)
+
+    def _poll(self, function, argument):
+        return self.run(POLL.replace("FUNCTION", function), argument)
 
     def find(self, name, within):
         self.wait(f"(asked) => Boolean(({FIND})(asked))", [name, within])

@@ -6,12 +6,11 @@ from ipchain.tools.workbench import hints as hints_module
 from ipchain.tools.workbench.hints import HintBuilder
 from tests.campaigns.switches import judged
 
-pytestmark = pytest.mark.broad
+pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize(
-    "name", ["asia-cut-off", "royalty-in-grace", pytest.param("two-exclusive-licences", marks=pytest.mark.broad)]
-)
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize("name", ["asia-cut-off", "royalty-in-grace", "two-exclusive-licences"])
 def test_each_hint_is_the_answer_of_the_thrown_text(name):
     hints = list(judged(name))
 

@@ -77,7 +77,8 @@ def test_a_story_answers_its_question_and_says_where_the_law_is_unknown(key, off
     assert [line.step for line in found.steps if line.tone == "refused" and line.step not in asked.steps] == []
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(11)
 @pytest.mark.parametrize("key", [key for key, text in STARTERS.items() if OFF.search(text)])
 def test_every_step_that_is_off_can_be_switched_on_and_one_of_them_matters(key):
     text = filled(key, "DE")
@@ -98,7 +99,7 @@ def test_every_starter_has_a_description_with_its_chinese():
     assert descriptions - load_translations("zh").keys() == set()
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_german_mark_ends_after_ten_years():
     assert answer(filled("status", "DE")).questions[0].value["DE"] == {"is": "no", "day": "2036-01-15", "classes": []}
 
@@ -130,7 +131,7 @@ def test_the_example_certificate_holds_and_the_forged_one_does_not():
     assert [one.verdict for one in checked] == ["demonstration", "not-genuine"]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_advice_names_the_candidate_of_each_run():
     told = []
 

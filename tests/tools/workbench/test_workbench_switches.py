@@ -47,7 +47,7 @@ def shipped(name):
     return find_scenario(name).raw.decode()
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_either_switch_saves_the_priority_and_the_command_line_agrees():
     page = Page(shipped("priority-race"))
     answer, hint = page.answer(), page.call("hint", switch="japan-cut-off")
@@ -73,7 +73,8 @@ def test_either_switch_saves_the_priority_and_the_command_line_agrees():
     assert json.loads(page.question()["value"]) == result.answer.questions[0].value == json.loads(hint["value"])
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("name", "change"), [("double-sale", "first-sale.received_on"), ("day-of-receipt", "backdated.received_on")]
 )
@@ -102,7 +103,7 @@ def test_only_an_expectation_that_names_a_switched_off_step_is_set_aside():
     assert [(line["index"], line["verdict"]) for line in lines] == [(0, "set-aside"), (1, "holds")]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_court_undoes_the_forged_sale():
     before = shipped("stolen-key")
     steps = (
@@ -212,7 +213,7 @@ def test_the_step_that_is_asked_about_cannot_be_switched_off_and_its_row_says_so
         page.findings("nothing")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_comparison_has_rows_and_hints_for_what_does_not_vary():
     more = "consensus: pbft\ndated_by: order\nvariants: {consensus: {a: raft, b: hub}}\n"
     page = Page(PLEDGE.replace("[DE]", "[DE, FR, IT]") + more + "compare: {axes: {consensus: [a, b]}, seeds: 1-1}\n")
@@ -236,7 +237,7 @@ ask: {legal_effect: {of: sale, at_office: GB}}
 """
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_switch_that_moves_only_the_date_is_not_shown_as_without_effect():
     page = Page(LATE_RECORDAL)
     page.answer()
