@@ -19,10 +19,10 @@ def test_there_are_as_many_as_published():
     assert SCHEDULES == (16 * 4) ** 3 == len(LEADERS) * len(PARTINGS) == 262_144
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize("model", SETTINGS)
-def test_every_fourth_thousandth_parts_no_ledger(model):
-    assert slice_of(model, 4_001) == (-(-SCHEDULES // 4_001), [])
+def test_a_slice_of_the_schedules_parts_no_ledger(model):
+    assert slice_of(model, 16_001) == (-(-SCHEDULES // 16_001), [])
 
 
 @pytest.mark.slow

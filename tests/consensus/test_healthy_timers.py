@@ -139,6 +139,7 @@ def test_an_office_that_restarts_during_the_block_interval_waits_for_its_end(pro
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("protocol", ROTATING_OR_BFT)
 @pytest.mark.parametrize("healed_at_s", [80, 107])
 @pytest.mark.parametrize(

@@ -57,7 +57,7 @@ def test_a_signature_counts_for_no_other_purpose(purpose):
     assert [one for one in ROLE_OF_PURPOSE if VERIFIER.verify("EM", one, b"said", signature)] == [purpose]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_every_purpose_that_is_signed_anywhere_has_its_key():
     found = purposes_in_the_tree()
 

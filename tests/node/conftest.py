@@ -5,6 +5,7 @@ import pytest
 from ipchain.ledger.block import Batch
 from ipchain.office.mempool import Mempool
 from tests.support.node.deposit_desk import TEXT, Desk
+from tests.support.node.forked_command import fork_or_spawn
 from tests.support.node.node_network import open_network
 
 
@@ -29,3 +30,9 @@ def desk(request, secured, tmp_path, capsys, monkeypatch):
     (tmp_path / "recipe.txt").write_text(TEXT, encoding="utf-8")
     with open_network(tmp_path, getattr(request, "param", ("EM",)), secured=secured) as network:
         yield Desk(network, capsys)
+
+
+@pytest.fixture
+def forked_starts(monkeypatch):
+    """Fork the offices, gateways and commands of a campaign: their imports would be most of the test."""
+    monkeypatch.setattr("subprocess.Popen", fork_or_spawn)

@@ -135,7 +135,6 @@ def test_the_backup_of_a_store_that_lost_its_last_records_is_called_incomplete(c
     assert (code, "NOT complete" in output, "older backups" in output) == (1, True, True)
 
 
-@pytest.mark.broad
 def test_a_running_office_without_a_quorum_warns_and_one_with_a_damaged_store_gives_no_backup(command, tmp_path):
     with open_network(tmp_path, ("AU", "EM")) as network:
         for office in network.offices:

@@ -62,6 +62,7 @@ def test_a_found_secret_a_blind_search_and_a_failed_reader_are_faults():
 
 
 @pytest.mark.sampled_in_ci(2)
+@pytest.mark.usefixtures("forked_starts")
 @pytest.mark.parametrize("play", [of_offices, of_a_run])
 def test_nothing_secret_is_found_where_public_words_are(play):
     faults, size, _ = play(3)

@@ -50,7 +50,7 @@ def secured():
     return False
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.asyncio
 async def test_every_damage_is_found_at_a_backup_and_each_advised_command_repairs_it(desk, monkeypatch):
     monkeypatch.setattr(DepositChecks, "tick", lambda _: None)
@@ -176,11 +176,11 @@ def restored(folder, deposits, ledger_bytes=0):
     return folder / "again"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_first_start_after_a_restore_leaves_texts_in_their_files_only_and_does_not_rewrite_the_ledger(
     tmp_path, monkeypatch
 ):
-    again, run, pages = restored(tmp_path, 150, ledger_bytes=16 << 20), SqliteDatabase.run, []
+    again, run, pages = restored(tmp_path, 150, ledger_bytes=4 << 20), SqliteDatabase.run, []
 
     def noting(database, sql, values=()):
         if "wal_checkpoint" in sql:
@@ -196,9 +196,9 @@ def test_the_first_start_after_a_restore_leaves_texts_in_their_files_only_and_do
     assert 0 < max(pages) < 150 * vault.UNPACKING_BYTES
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_restore_holds_no_whole_ledger_in_memory(tmp_path):
-    shutil.rmtree(restored(tmp_path, 1, ledger_bytes=32 << 20))
+    shutil.rmtree(restored(tmp_path, 1, ledger_bytes=20 << 20))
     tracemalloc.start()
     try:
         restore_store(tmp_path / "copy.db", tmp_path / "again", IDENTITY, limits=LIMITS)

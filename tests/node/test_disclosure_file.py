@@ -79,7 +79,7 @@ def test_another_file_is_refused_in_words(raw):
         parse_disclosure_file(raw, "x")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_offices_read_and_check_a_text_at_their_windows(tmp_path, capsys, monkeypatch):
     """Three commands against two running offices."""
     monkeypatch.chdir(tmp_path)

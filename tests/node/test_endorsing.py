@@ -68,7 +68,6 @@ async def test_an_office_gathers_as_many_signatures_as_the_next_block_needs(tmp_
             assert await signatures(network, em, "secret", secret) == 3
 
 
-@pytest.mark.broad
 @pytest.mark.asyncio
 async def test_an_office_replaces_an_endorsement_that_a_rotation_has_outdated(tmp_path):
     with open_network(tmp_path, OFFICES, more="governance: {endorse: {register: 2}}") as network:

@@ -4,6 +4,7 @@
 """
 
 import shutil
+from unittest.mock import patch
 
 import pytest
 
@@ -12,27 +13,24 @@ from tests.campaigns.rolling_upgrade import wait_for
 from tests.support.paths import ROOT
 from tests.support.wording.sentences import mentions, wording
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("forked_starts")]
 
 
-@pytest.mark.broad
-def test_two_offices_join_a_single_founder_and_are_full_members(tmp_path):
-    _, faults = run_joining(tmp_path, "raft", FOUNDERS[:1], is_full_member=True)
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize(
+    ("model", "founders", "options"),
+    [
+        ("raft", FOUNDERS[:1], {"up_options": "--program nats"}),
+        ("raft", FOUNDERS[:1], {"is_full_member": True}),
+        ("pbft", FOUNDERS, {"is_late": True}),
+    ],
+    ids=["through nats", "as full members", "a founder has the old file"],
+)
+def test_two_offices_join_under_load(model, founders, options, tmp_path):
+    _, faults = run_joining(tmp_path, model, founders, **options)
     assert faults == []
 
 
-@pytest.mark.broad
-def test_a_founder_with_the_old_file_stops_and_continues_with_the_new_one(tmp_path):
-    _, faults = run_joining(tmp_path, "pbft", FOUNDERS, is_late=True)
-    assert faults == []
-
-
-def test_two_offices_join_a_single_founder_under_load_through_nats(tmp_path):
-    _, faults = run_joining(tmp_path, "raft", FOUNDERS[:1], up_options="--program nats")
-    assert faults == []
-
-
-@pytest.mark.broad
 def test_a_leader_with_the_old_file_is_named_as_the_reason_why_a_candidate_lacks_blocks(tmp_path):
     settings = "first_leader: EM, leader_returns: yes"
     with start_growing_network(tmp_path, "raft", ("EM", "LT", "MT"), settings=settings) as growing:
@@ -53,34 +51,52 @@ def test_a_leader_with_the_old_file_is_named_as_the_reason_why_a_candidate_lacks
         growing.run_until_success("node show PT kept")
 
 
-@pytest.mark.broad
-def test_a_ballot_after_the_deciding_one_is_recorded(tmp_path):
-    with start_growing_network(tmp_path, "raft", ("EM", "LT", "MT")) as growing:
-        growing.hold_vote("suspend MT", ["EM", "LT"])
-        wait_for(lambda: "adopted" in growing.run("node motions MT").stdout, "the decision")
-        assert "EM yes, LT yes, MT no" in growing.run("node vote MT suspend-MT-1 no").stdout
+def check_candidate_is_refused(growing, card):
+    home = "network/offices/PT"
+    places = f"--consortium network/consortium.yaml --keys {home}/keys --at-window {home}/data"
+    assert "not admitted yet" in growing.run(f"node rotate PT event {places} --test-keys", 4).stderr
+    assert "--card" in growing.run("node propose EM admit PT", 1).stdout
+    assert "admit PT" in growing.run(f"node propose EM expel PT --card {card}", 2).stderr
+
+    growing.run_until_success("node show PT kept")
+    refusal = growing.run(f"certify {home} --right kept", 4).stderr
+    assert "PT is not admitted yet" in refusal
+    assert "ask a member" in refusal
+    assert not list(growing.network.folder.glob("PT-kept.*"))
+    assert growing.network.gateways["PT"].get("/certificates/kept").code == (503, "not-admitted")
 
 
-@pytest.mark.broad
+def check_newcomer_exports_and_replays(growing):
+    """Stop PT, whose recording reaches across its admission."""
+    network = growing.network
+    assert '"PT"' in network.gateways["EM"].get("/openapi.json").text
+    growing.run("node export PT --out exported")
+    assert any("KELVA" in path.read_text() for path in (network.folder / "exported").rglob("*.*"))
+
+    network.processes["PT"].terminate()
+    network.processes["PT"].wait()
+    (recording,) = (path for path in (network.folder / "recordings").rglob("*") if path.is_file())
+    growing.run(f"replay {recording}")
+
+
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("backed_up", ["EM", "PT"], ids=["before the admission", "only the newcomer"])
-def test_a_grown_network_is_restored_from_one_backup(backed_up, tmp_path):
+def test_a_network_grows_and_is_restored_from_one_backup(backed_up, tmp_path):
     file = "network/consortium.yaml"
-    with start_growing_network(tmp_path, "raft", ["EM"]) as growing:
+    with start_growing_network(tmp_path, "raft", ["EM"], settings="block_interval: 100 ms") as growing:
         network = growing.network
         growing.run("node file EM register right=kept kind=trade-mark owner=ann")
         growing.run("node backup EM EM.db")
         card = growing.add("PT")
         assert "restart every office" in growing.run(f"node propose EM admit PT --card {card}", 1).stdout
         growing.restart_in_turn(["EM"])
-        growing.start_candidate("PT")
-        home = "network/offices/PT"
-        rotate = f"node rotate PT event --consortium {file} --keys {home}/keys --at-window {home}/data --test-keys"
-        assert "not admitted yet" in growing.run(rotate, 4).stderr
-        assert "--card" in growing.run("node propose EM admit PT", 1).stdout
-        assert "admit PT" in growing.run(f"node propose EM expel PT --card {card}", 2).stderr
+        with patch.object(network, "key_option", "--test-keys --record recordings"):
+            growing.start_candidate("PT")
+        check_candidate_is_refused(growing, card)
         growing.hold_vote("admit PT", ["EM"], f"--card {card}")
         growing.run_until_success("node import PT marks.csv")
         growing.run("node backup PT PT.db")
+        check_newcomer_exports_and_replays(growing)
 
         for office in ("EM", "PT"):
             network.processes[office].kill()
@@ -108,46 +124,7 @@ def test_a_grown_network_is_restored_from_one_backup(backed_up, tmp_path):
         growing.run("node show PT kept")
 
 
-@pytest.mark.broad
-def test_a_newcomers_recording_replays_across_its_admission_and_its_register_is_exported(tmp_path):
-    with start_growing_network(tmp_path, "raft", ["EM"]) as growing:
-        card = growing.add("PT")
-        growing.restart_in_turn(["EM"])
-        growing.network.key_option += " --record recordings"
-        growing.start_candidate("PT")
-        growing.hold_vote("admit PT", ["EM"], f"--card {card}")
-        growing.run_until_success("node import PT marks.csv")
-        assert '"PT"' in growing.network.gateways["EM"].get("/openapi.json").text
-        growing.run("node export PT --out exported")
-        growing.network.processes["PT"].terminate()
-        growing.network.processes["PT"].wait()
-
-        (recording,) = (path for path in (tmp_path / "recordings").rglob("*") if path.is_file())
-        growing.run(f"replay {recording}")
-    assert any("KELVA" in path.read_text() for path in (tmp_path / "exported").rglob("*.*"))
-
-
-@pytest.mark.broad
-def test_a_candidate_refuses_to_certify_until_it_is_admitted(tmp_path):
-    certify = "certify network/offices/PT --right kept"
-    with start_growing_network(tmp_path, "raft", ["EM"]) as growing:
-        growing.run("node file EM register right=kept kind=trade-mark owner=ann")
-        card = growing.add("PT")
-        growing.restart_in_turn(["EM"])
-        growing.start_candidate("PT")
-        growing.run_until_success("node show PT kept")
-
-        refusal = growing.run(certify, 4).stderr
-        assert "PT is not admitted yet" in refusal
-        assert "ask a member" in refusal
-        assert not list(tmp_path.glob("PT-kept.*"))
-        assert growing.network.gateways["PT"].get("/certificates/kept").code == (503, "not-admitted")
-
-        growing.hold_vote("admit PT", ["EM"], f"--card {card}")
-        growing.run_until_success(certify)
-
-
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("model", "founders"), [("raft", FOUNDERS[:1]), ("hotstuff", FOUNDERS)])
 def test_a_candidate_that_has_changed_a_key_starts_over_with_a_new_card(model, founders, tmp_path):
     file = "network/consortium.yaml"

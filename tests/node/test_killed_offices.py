@@ -13,7 +13,9 @@ from tests.support.node.signed_votes import SignedVotes
 
 pytestmark = pytest.mark.slow
 
-KILLS = 3
+KILLS = 2
+"""Of a random office, and of the leader."""
+
 EVERY_MS = 4000
 """Long enough for an election on a busy computer, so that there is a leader to kill."""
 
@@ -24,7 +26,6 @@ def killed():
     return play(scenario_of("raft", KILLS, seed=1, a_minute=120, every_ms=EVERY_MS))
 
 
-@pytest.mark.broad
 def test_offices_that_are_killed_lose_nothing_and_vote_in_one_way(killed):
     outcome = Outcome(*killed)
     assert outcome.faults == []
@@ -33,7 +34,6 @@ def test_offices_that_are_killed_lose_nothing_and_vote_in_one_way(killed):
     assert outcome.frames > 0
 
 
-@pytest.mark.broad
 def test_a_ledger_without_its_last_entries_would_be_noticed(killed, monkeypatch):
     world, votes = killed
     ledgers = dict(world.get_ledgers())

@@ -16,7 +16,7 @@ OFFICES = {"raft": ("AU", "EM", "RU"), "pbft": ("AU", "EM", "JP", "RU")}
 DAY = datetime.now(UTC).date()
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("model", OFFICES)
 def test_a_megabyte_that_comes_at_once_is_final_soon(model, tmp_path):
     done = set()

@@ -50,7 +50,7 @@ async def commit_filings(schedule, office, block_count):
         await schedule.settle()
 
 
-@pytest.mark.sampled_in_ci(2)
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize(("model", "office_count"), NETWORKS)
 def test_too_low_a_height_replaces_no_final_block(model, office_count, seed):
@@ -128,6 +128,7 @@ RAFT_CASES = pytest.mark.parametrize(
 )
 
 
+@pytest.mark.sampled_in_ci(3)
 @RAFT_CASES
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_new_store_elects_no_lagging_office(run_case, seed):
@@ -141,6 +142,7 @@ def test_a_new_store_that_counts_in_full_elects_the_lagging_office(run_case, mon
         run_case(0, model="raft", office_count=3)
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("office_count", [2, 3])
 def test_new_stores_at_all_other_offices_elect_the_survivor(office_count, seed):
@@ -160,6 +162,7 @@ def test_new_stores_at_all_other_offices_elect_the_survivor(office_count, seed):
     simulate(seed, incidents, "raft", office_count)
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_restored_network_needs_only_a_majority_although_a_store_was_replaced_before(seed):
     async def incidents(schedule):

@@ -39,6 +39,8 @@ def test_a_lost_store_comes_back_from_a_copy_and_does_not_vote(trio):
     files(trio, 1)
     asyncio.run(until(has_a_block))
     held = asyncio.run(standing(trio, "EM")).height
+    misplaced = backup(trio, "nowhere/copy.db")
+    assert (misplaced.returncode, mentions(misplaced.stderr, "folder", "nowhere")) == (2, True)
     said = backup(trio, "running.db")
     assert said.returncode == 0, said.stderr
     files(trio, 2)
@@ -58,6 +60,8 @@ def test_a_lost_store_comes_back_from_a_copy_and_does_not_vote(trio):
     there = restore("running.db")
     assert (there.returncode, mentions(there.stderr, "store", str(trio.data("EM")), "move")) == (2, True)
     shutil.rmtree(trio.data("EM"))
+    absent = backup(trio, "copy.db")
+    assert (absent.returncode, (trio.folder / "copy.db").exists()) == (4, False), absent
     foreign = typed(trio, "node", "restore", "RU", "running.db", *consortium, "--data", trio.data("EM"))
     assert foreign.returncode == 4, foreign
     shutil.rmtree(trio.data("EM"), ignore_errors=True)
@@ -77,16 +81,3 @@ def test_a_lost_store_comes_back_from_a_copy_and_does_not_vote(trio):
         return (await standing(trio, "EM")).height == (await standing(trio, "AU")).height
 
     asyncio.run(until(has_caught_up))
-
-
-@pytest.mark.broad
-def test_a_copy_that_cannot_be_made_is_told_and_the_office_goes_on(trio):
-    files(trio, 1)
-    misplaced = backup(trio, "nowhere/copy.db")
-    assert (misplaced.returncode, mentions(misplaced.stderr, "folder", "nowhere")) == (2, True)
-    trio.kill("RU")
-    shutil.rmtree(trio.data("RU"))
-    absent = backup(trio, "copy.db", "RU")
-    assert absent.returncode == 4, absent
-    assert not (trio.folder / "copy.db").exists()
-    files(trio, 2)

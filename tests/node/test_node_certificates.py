@@ -34,7 +34,6 @@ def test_a_certificate_of_running_offices_is_genuine_also_when_they_are_gone(tmp
     assert ipchain.verify(*play(tmp_path, "pbft")).is_proof
 
 
-@pytest.mark.broad
 def test_the_command_that_certify_prints_works_before_and_after_a_planned_change_of_a_key(network):
     def printed_exit():
         said = typed(network, "certify", network.data("EM"), "--right", "mark-1", "--out", "my proofs", "--force")
@@ -46,7 +45,6 @@ def test_the_command_that_certify_prints_works_before_and_after_a_planned_change
     assert printed_exit() == (0, "ipchain", 0)
 
 
-@pytest.mark.broad
 def test_a_spare_voucher_voids_no_certificate_and_counts_only_after_a_planned_change(network, tmp_path):
     (written,) = ipchain.certify(network.data("EM"), right="mark-1", out=tmp_path)
 
@@ -59,7 +57,6 @@ def test_a_spare_voucher_voids_no_certificate_and_counts_only_after_a_planned_ch
     assert (found.verdict, "AU" in found.facts["vouched_by"]) == ("genuine", False)
 
 
-@pytest.mark.broad
 def test_a_certificate_is_issued_again_if_its_issuer_changes_the_key_while_members_vouch(network, monkeypatch):
     asks, changes = certifying.add_member_voucher, []
 
@@ -75,7 +72,6 @@ def test_a_certificate_is_issued_again_if_its_issuer_changes_the_key_while_membe
     assert (changes, check_certificate_file(file, today), keys.keys) == ([0], "", today.keys)
 
 
-@pytest.mark.broad
 def test_an_unknown_right_is_told_from_other_mistakes(network):
     with pytest.raises(certifying.NothingToCertify, match="mark-9"):
         asyncio.run(certifying.request_certificate(network.data("EM"), "mark-9"))

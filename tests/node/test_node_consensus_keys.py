@@ -53,28 +53,17 @@ def test_an_office_votes_with_its_new_key_also_after_a_kill_and_the_file_takes_i
     files(four, 4)
 
 
-@pytest.mark.broad
-def test_the_recovery_key_ends_a_stolen_key_and_the_office_speaks_with_the_next_one(four):
-    files(four, 1)
-    revoke = ("node", "revoke", "EM", "consensus", "--consortium", four.folder / "consortium.yaml", "--test-keys")
-    recovery = ("--recovery", four.folder / "keys/EM")
-    said = typed(four, *revoke, *recovery, "--at-window", four.data("AU"))
-    assert said.returncode == 0, said.stderr
-    files(four, 2, "AU")
-    said = rotate(four, "EM", "AU", *recovery, role="consensus")
-    assert said.returncode == 0, said.stderr
-    four.kill("EM")
-    files(four, 3, "AU")
-    four.start("EM")
-    four.kill("RU")
-    files(four, 4)
-
-
-@pytest.mark.broad
-@pytest.mark.parametrize("four", ["tendermint", "hotstuff", "pbft"], indirect=True)
-def test_an_office_that_was_down_while_its_lost_key_was_replaced_comes_back(four):
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize(
+    ("four", "is_revoked"), [("tendermint", True), ("hotstuff", False), ("pbft", False)], indirect=["four"]
+)
+def test_an_office_that_was_down_while_its_lost_or_revoked_key_was_replaced_comes_back(four, is_revoked):
     """Its own ledger does not say yet under which key the others hear it; under PBFT they are an epoch ahead."""
     files(four, 1)
+    if is_revoked:
+        words = "node revoke EM consensus --consortium consortium.yaml --recovery keys/EM --test-keys"
+        said = typed(four, *words.split(), "--at-window", four.data("AU"))
+        assert said.returncode == 0, said.stderr
     four.kill("EM")
     said = rotate(four, "EM", "AU", "--recovery", four.folder / "keys/EM", role="consensus")
     assert said.returncode == 0, said.stderr
@@ -86,7 +75,7 @@ def test_an_office_that_was_down_while_its_lost_key_was_replaced_comes_back(four
     files(four, 6)
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("window", ["EM", "AU"])
 @pytest.mark.parametrize("four", ["tendermint"], indirect=True)
 def test_a_key_that_has_voted_since_the_ledger_set_it_gets_no_empty_store_from_the_file(four, window):
@@ -113,23 +102,22 @@ async def fetch_height(network, office):
         return (await client.standing()).height
 
 
-@pytest.mark.parametrize("four", ["pbft"], indirect=True)
+@pytest.mark.parametrize("four", ["{protocol: pbft, checkpoint_interval: 32}"], indirect=True)
 def test_the_command_returns_once_the_ledger_has_the_last_block_of_the_old_key(four):
     """A restart before then would leave no quorum for the blocks that the renewed consortium file presumes."""
     files(four, 1)
     four.kill("EM")
     result = rotate(four, "EM", "AU", "--recovery", four.folder / "keys/EM", role="consensus")
 
-    assert asyncio.run(fetch_height(four, "AU")) == 256
+    assert asyncio.run(fetch_height(four, "AU")) == 64
     assert result.returncode == 0, result.stderr
 
     # Whoever repeats the command, as after exit code 3, may not have seen the block, and needs the file too.
-    change = (four.folder / "EM-consensus-after-256.yaml").rename(four.folder / "pending.yaml")
+    change = (four.folder / "EM-consensus-after-64.yaml").rename(four.folder / "pending.yaml")
     assert typed(four, "node", "enter", change, "--at-window", four.data("AU")).returncode == 0
-    assert (four.folder / "EM-consensus-after-256.yaml").read_bytes() == change.read_bytes()
+    assert (four.folder / "EM-consensus-after-64.yaml").read_bytes() == change.read_bytes()
 
 
-@pytest.mark.broad
 @pytest.mark.parametrize("four", ["{protocol: pbft, checkpoint_interval: 1000}"], indirect=True)
 def test_a_recovered_key_is_recorded_although_the_wait_for_its_epoch_is_interrupted(four):
     files(four, 1)
@@ -145,7 +133,6 @@ def test_a_recovered_key_is_recorded_although_the_wait_for_its_epoch_is_interrup
     assert (four.folder / "keys/EM/consensus.entered").exists()
 
 
-@pytest.mark.broad
 @pytest.mark.parametrize("four", ["{protocol: pbft, checkpoint_interval: 1000}"], indirect=True)
 def test_a_change_whose_epoch_does_not_begin_is_no_success(four, monkeypatch, capsys):
     change = four.folder / "EM-consensus-after-2000.yaml"

@@ -2,6 +2,7 @@
 
 import asyncio
 import json
+from contextlib import contextmanager
 from datetime import UTC, datetime
 
 import pytest
@@ -28,46 +29,63 @@ OFFICES = ("AU", "EM", "RU")
 TEST = "--test-keys"
 
 
-@pytest.fixture
-def trio(tmp_path):
-    with open_network(tmp_path, OFFICES) as network:
-        for office in OFFICES:
-            network.start(office, "--record", tmp_path / "lives")
+@contextmanager
+def start_offices(folder, offices):
+    with open_network(folder, offices, "{protocol: raft, block_interval: 100 ms}") as network:
+        for office in offices:
+            network.start(office, "--record", folder / "lives")
         yield network
 
 
-@pytest.mark.broad
-def test_a_running_office_takes_its_new_key_into_use_by_itself_also_after_a_kill(trio):
-    first = json.loads((trio.folder / "keys/EM/event.key.json").read_bytes())["public_key"]
-    files(trio, 1)
-    said = rotate(trio)
+@pytest.fixture
+def alone(tmp_path):
+    with start_offices(tmp_path, ("EM",)) as network:
+        yield network
+
+
+@pytest.fixture
+def pair(tmp_path):
+    with start_offices(tmp_path, ("AU", "EM")) as network:
+        yield network
+
+
+@pytest.fixture
+def trio(tmp_path):
+    with start_offices(tmp_path, OFFICES) as network:
+        yield network
+
+
+def test_a_running_office_takes_its_new_key_into_use_by_itself_also_after_a_kill(pair):
+    first = json.loads((pair.folder / "keys/EM/event.key.json").read_bytes())["public_key"]
+    files(pair, 1)
+    said = rotate(pair)
     assert said.returncode == 0, said.stderr
     assert f"{first[:12]}… of EM counts" in said.stdout
-    (later,) = (trio.folder / "keys/EM").glob("event.since-*.json")
+    (later,) = (pair.folder / "keys/EM").glob("event.since-*.json")
     new = json.loads(later.read_bytes())["public_key"]
-    files(trio, 2)
+    files(pair, 2)
 
-    trio.kill("EM")
-    trio.start("EM")
-    files(trio, 3)
-    for office in OFFICES:
-        asyncio.run(until(lambda office=office: is_key(trio, office, new)))
+    pair.kill("EM")
+    pair.start("EM")
+    files(pair, 3)
+    for office in pair.offices:
+        asyncio.run(until(lambda office=office: is_key(pair, office, new)))
 
-    said = rotate(trio)
+    said = rotate(pair)
     assert said.returncode == 0, said.stderr
-    files(trio, 4)
+    files(pair, 4)
 
-    for office in OFFICES:
-        trio.kill(office)
-    assert typed(trio, "replay", "lives").returncode == 0
+    for office in pair.offices:
+        pair.kill(office)
+    assert typed(pair, "replay", "lives").returncode == 0
 
     # The network stands still: the consortium file takes in what the ledger has, and the office goes on.
-    for change in sorted(trio.folder.glob("EM-event-after-*.yaml"), key=lambda path: int(path.stem.split("-")[-1])):
-        said = typed(trio, "consortium", "renew", "consortium.yaml", change, "--after", change.stem.split("-")[-1])
+    for change in sorted(pair.folder.glob("EM-event-after-*.yaml"), key=lambda path: int(path.stem.split("-")[-1])):
+        said = typed(pair, "consortium", "renew", "consortium.yaml", change, "--after", change.stem.split("-")[-1])
         assert said.returncode == 0, said.stderr
-    for office in OFFICES:
-        trio.start(office)
-    files(trio, 5)
+    for office in pair.offices:
+        pair.start(office)
+    files(pair, 5)
 
 
 def test_a_change_that_was_taken_in_survives_the_death_of_its_office(trio):
@@ -99,7 +117,6 @@ async def is_key(network, at, wanted, role=KeyRole.EVENT):
         return (await office.key_of("EM", role)).key.hex() == wanted
 
 
-@pytest.mark.broad
 def test_the_recovery_key_ends_a_stolen_key_at_any_running_office(trio):
     """The office itself is down; it finds its new key when it starts again."""
     files(trio, 1)
@@ -111,16 +128,14 @@ def test_the_recovery_key_ends_a_stolen_key_at_any_running_office(trio):
     files(trio, 2)
 
 
-@pytest.mark.broad
-def test_what_cannot_be_changed_there_is_told(trio):
-    files(trio, 1)
-    said = rotate(trio, role="consensus")
+def test_what_cannot_be_changed_there_is_told(alone):
+    files(alone, 1)
+    said = rotate(alone, role="consensus")
     assert said.returncode == 2
     assert mentions(said.stderr, "raft", "consensus keys")
-    assert rotate(trio, "EM", "nowhere").returncode == 4
+    assert rotate(alone, "EM", "nowhere").returncode == 4
 
 
-@pytest.mark.broad
 def test_two_thirds_of_the_others_end_a_key_whose_office_has_lost_everything(trio):
     files(trio, 1)
     trio.kill("EM")
@@ -143,65 +158,62 @@ def test_two_thirds_of_the_others_end_a_key_whose_office_has_lost_everything(tri
     assert "of EM counts" in said.stdout, said.stderr
 
 
-@pytest.mark.broad
-def test_an_office_without_an_event_key_says_that_it_is_not_well(trio):
-    files(trio, 1)
-    consortium, medium = ("--consortium", trio.folder / "consortium.yaml"), ("--recovery", trio.folder / "keys/EM")
-    said = typed(trio, "node", "revoke", "EM", "event", *consortium, *medium, "--at-window", trio.data("EM"), TEST)
+def test_an_office_without_an_event_key_says_that_it_is_not_well(alone):
+    files(alone, 1)
+    consortium, medium = ("--consortium", alone.folder / "consortium.yaml"), ("--recovery", alone.folder / "keys/EM")
+    said = typed(alone, "node", "revoke", "EM", "event", *consortium, *medium, "--at-window", alone.data("EM"), TEST)
     assert "of EM counts" in said.stdout, said.stderr
 
     async def ails():
-        async with connect(trio.data("EM"), patience_s=PATIENCE_S) as office:
+        async with connect(alone.data("EM"), patience_s=PATIENCE_S) as office:
             return describe_health_problem(await office.standing())
 
     assert _KEYLESS[EVENT.value] in asyncio.run(ails())
-    said = rotate(trio, "EM", "EM", *medium)
+    said = rotate(alone, "EM", "EM", *medium)
     assert mentions(said.stdout, "EM", "ended", "new", "after block"), said.stderr
-    files(trio, 2)
+    files(alone, 2)
     assert "key" not in asyncio.run(ails())
 
 
-@pytest.mark.broad
-def test_a_new_recovery_key_ends_what_the_old_one_cannot(trio):
-    files(trio, 1)
-    medium = trio.folder / "keys/EM"
-    said = rotate(trio, "EM", "AU", role="recovery")
+def test_a_new_recovery_key_ends_what_the_old_one_cannot(alone):
+    files(alone, 1)
+    medium = alone.folder / "keys/EM"
+    said = rotate(alone, "EM", "EM", role="recovery")
     assert "new recovery key" in said.stdout, said.stderr
-    files(trio, 2)
-    said = rotate(trio, "EM", "AU", "--recovery", medium)
+    files(alone, 2)
+    said = rotate(alone, "EM", "EM", "--recovery", medium)
     assert said.returncode == 0, said.stderr
     for former in medium.glob("recovery.since-*.json"):
         former.unlink()
-    assert "is not here" in rotate(trio, "EM", "AU", "--recovery", medium).stderr
+    assert "is not here" in rotate(alone, "EM", "EM", "--recovery", medium).stderr
 
 
-@pytest.mark.broad
-def test_texts_go_to_the_new_reading_key_and_older_ones_stay_readable(trio):
+def test_texts_go_to_the_new_reading_key_and_older_ones_stay_readable(pair):
     def entered(number):
-        """RU seals a text for EM, and EM reads it."""
+        """AU seals a text for EM, and EM reads it."""
 
         async def play():
-            async with connect(trio.data("RU"), patience_s=PATIENCE_S) as office:
+            async with connect(pair.data("AU"), patience_s=PATIENCE_S) as office:
                 text = confidential_request(mark(number), ("EM",), f"text {number}")
                 assert (await office.hand_in(datetime.now(UTC).date(), f"request-{number}", text)).is_in
 
         asyncio.run(play())
 
     async def read(number):
-        async with connect(trio.data("EM"), patience_s=PATIENCE_S) as office:
-            said = await office.ask(ContentsQuery("RU", f"request-{number}"))
+        async with connect(pair.data("EM"), patience_s=PATIENCE_S) as office:
+            said = await office.ask(ContentsQuery("AU", f"request-{number}"))
             return said.disclosed is not None and said.disclosed.opening.text == f"text {number}"
 
     entered(1)
     asyncio.run(until(lambda: read(1)))
-    said = rotate(trio, role="reading")
+    said = rotate(pair, role="reading")
     assert said.returncode == 0, said.stderr
-    (later,) = (trio.folder / "keys/EM").glob("reading.since-*.json")
+    (later,) = (pair.folder / "keys/EM").glob("reading.since-*.json")
     new = json.loads(later.read_bytes())["public_key"]
-    asyncio.run(until(lambda: is_key(trio, "RU", new, KeyRole.READING)))
+    asyncio.run(until(lambda: is_key(pair, "AU", new, KeyRole.READING)))
     entered(2)
     asyncio.run(until(lambda: read(2)))
-    trio.kill("EM")
-    trio.start("EM")
+    pair.kill("EM")
+    pair.start("EM")
     for number in (1, 2):
         asyncio.run(until(lambda number=number: read(number)))

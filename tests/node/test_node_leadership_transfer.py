@@ -32,7 +32,7 @@ def test_the_next_office_stands_when_the_one_that_led_is_gone_and_nobody_else_ev
     assert build_leadership_transfer(gone, me, OFFICES, protocol, CoreStatus("follower", 7, leader, 3)) == wish
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("ending", [signal.SIGKILL, signal.SIGTERM])
 def test_a_leader_that_ends_is_followed_long_before_anybody_misses_it(ending, tmp_path):
     async def play(network):

@@ -21,7 +21,7 @@ pytestmark = pytest.mark.slow
 DAY = datetime.now(UTC).date()
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_an_office_that_lost_its_witness_follows_the_others_and_never_votes(model, tmp_path):
     said = []

@@ -52,7 +52,6 @@ def test_a_damaged_block_comes_back_by_its_hash_and_the_office_votes_again(tmp_p
     assert "mended" in [line["reason"] for line in found]
 
 
-@pytest.mark.broad
 def test_a_block_that_rots_while_its_office_runs_is_served_to_nobody_and_comes_back(tmp_path, monkeypatch):
     """The block is no longer in memory, so a request for it reads the disk."""
     monkeypatch.setattr(catchup, "MIN_ENTRIES_IN_MEMORY", 1)

@@ -55,7 +55,7 @@ async def standing(network, office):
     return await asked(network, office, lambda client: client.standing())
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("is_remembered", [True, False], ids=["asked", "planted: not asked"])
 def test_an_office_that_was_set_back_does_not_help_to_forget_what_it_had_acknowledged(is_remembered, tmp_path):
     """Mark 2 rests on EM and RU. RU is set back, EM stands still: AU and RU are a majority that knows nothing of it."""

@@ -8,7 +8,7 @@ from tests.support.node.gateway_harness import gateway_of, mark_named
 from tests.support.node.key_commands import typed
 from tests.support.node.node_network import open_network
 
-pytestmark = pytest.mark.broad
+pytestmark = pytest.mark.slow
 
 
 def sale(right, assignor, assignee):

@@ -57,22 +57,6 @@ def test_every_model_and_every_order_of_incidents_loses_nothing(seed):
     assert simulate(seed).counts["repeated"]
 
 
-def test_real_processes_survive_a_copy_a_restore_and_a_lost_disk(broker):
-    async def incidents(schedule):
-        for incident in (COPY, RESTORE, partial(LOSE_DISK, office="EM")):
-            await incident(schedule)
-            await schedule.settle()
-
-    assert asyncio.run(play_for_real(1, broker, incidents, "raft")).counts["repeated"]
-
-
-async def lose_disk_after_two_filings(schedule):
-    """With one filing, repeating its reference would use up number 1 and hide numbering that starts again."""
-    schedule.file("EM")
-    await schedule.settle()
-    await schedule.lose_disk("EM")
-
-
 async def restore_after_many_starts(schedule):
     """Each start adds up to an hour to the instance number. No chance restart makes up for a day."""
     await schedule.kill("EM")
@@ -83,10 +67,15 @@ async def restore_after_many_starts(schedule):
     await RESTORE(schedule)
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("incident", [lose_disk_after_two_filings, restore_after_many_starts])
-def test_a_real_office_continues_above_the_numbers_that_it_lost(broker, incident):
-    assert asyncio.run(play_for_real(1, broker, incident, "raft")).counts["repeated"]
+def test_real_processes_survive_a_copy_a_restore_and_a_lost_disk(broker):
+    """EM files several times before it loses its disk. A single filing would hide numbering that starts again."""
+
+    async def incidents(schedule):
+        for incident in (COPY, restore_after_many_starts, partial(LOSE_DISK, office="EM")):
+            await incident(schedule)
+            await schedule.settle()
+
+    assert asyncio.run(play_for_real(1, broker, incidents, "raft")).counts["repeated"]
 
 
 async def roll_back(schedule, *, power_cut=True):
@@ -146,7 +135,7 @@ PLANTED = {
 }  # fmt: skip
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(("name", "fault", "incident", "model", "finding"), PLANTED.values(), ids=PLANTED)
 def test_a_planted_fault_is_caught(name, fault, incident, model, finding, monkeypatch):
     monkeypatch.setattr(recoveries, "TIMEOUT_S", 20)
@@ -162,7 +151,6 @@ def test_a_planted_fault_is_caught(name, fault, incident, model, finding, monkey
     pytest.fail("no schedule noticed it")
 
 
-@pytest.mark.broad
 def test_a_filing_that_the_ledger_once_refused_for_its_number_can_be_repeated(monkeypatch):
     monkeypatch.setattr(recoveries, "TIMEOUT_S", 20)
     monkeypatch.setattr(FIRST_NUMBER, lambda *_: 0)

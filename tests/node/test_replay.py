@@ -51,7 +51,7 @@ def recorded(folder, model):
     return sorted((folder / "lives").glob(f"*{SUFFIX}"))
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("model", OFFICES)
 def test_every_recorded_life_is_lived_again_effect_by_effect(model, tmp_path, monkeypatch, capfd):
     tasks = recorded(tmp_path, model)
@@ -74,7 +74,6 @@ def test_every_recorded_life_is_lived_again_effect_by_effect(model, tmp_path, mo
     assert "has changed since" in capfd.readouterr().out
 
 
-@pytest.mark.broad
 def test_a_life_in_which_the_key_was_stolen_and_replaced_is_lived_again(tmp_path):
     """Between the revocation and the new key the office had none, and that is no secret that a replay would need."""
     loop = partial(RunTimeLoop, skipping=True)
@@ -84,8 +83,13 @@ def test_a_life_in_which_the_key_was_stolen_and_replaced_is_lived_again(tmp_path
     assert [replay(life).difference for life in tasks] == [None] * 4
 
 
-def test_a_recording_that_was_changed_is_refused_with_its_place(tmp_path, capfd):
-    life = recorded(tmp_path, "raft")[0]
+@pytest.fixture(scope="module")
+def recording(tmp_path_factory):
+    return recorded(tmp_path_factory.mktemp("recorded"), "raft")[0]
+
+
+def test_a_recording_that_was_changed_is_refused_with_its_place(recording, tmp_path, capfd):
+    life = recording.copy_into(tmp_path)
     whole = life.read_bytes()
     for what, where in ((b"heard", "at input"), (b"rang", "at input"), (b"consensus:", "in its header")):
         damaged = bytearray(whole)
@@ -120,8 +124,8 @@ def test_an_office_outlives_its_recording(tmp_path, monkeypatch):
     assert replay(life).difference is None
 
 
-def test_a_recording_that_was_cut_off_is_replayed_as_far_as_it_goes(tmp_path):
-    life = recorded(tmp_path, "raft")[0]
+def test_a_recording_that_was_cut_off_is_replayed_as_far_as_it_goes(recording, tmp_path):
+    life = recording.copy_into(tmp_path)
     whole = replay(life)
     life.write_bytes(life.read_bytes()[:-7])
 

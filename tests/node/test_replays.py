@@ -1,17 +1,26 @@
-"""Replay five live runs; `make replays` has fifty."""
-
-from itertools import islice
+"""Replay a live run under each model; `make replays` has fifty."""
 
 import pytest
 
-from tests.campaigns.replays import lives_of, plays
+from ipchain.scenario.loader import load
+from tests.campaigns.replays import lives_of
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(5)
-@pytest.mark.parametrize(("index", "transport"), list(enumerate(("mqtt", "memory", "memory", "memory", "memory"))))
-def test_a_live_run_that_was_written_down_is_lived_again_effect_by_effect(index, transport, tmp_path):
-    scenario = next(islice(plays(), index, None))
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize(
+    ("name", "model", "transport"),
+    [
+        ("cable-cut", "raft", "mqtt"),
+        ("leader-crash", "hotstuff", "memory"),
+        ("leader-crash", "tendermint", "memory"),
+        ("ailing-computers", "pbft", "memory"),
+        ("leader-crash", "authority", "memory"),
+        ("cable-cut", "hub", "memory"),
+    ],
+)
+def test_a_live_run_that_was_written_down_is_lived_again_effect_by_effect(name, model, transport, tmp_path):
+    scenario = load(name, overrides=(f"consensus.protocol={model}",))
 
     lives = lives_of(scenario, transport, tmp_path, minutes=1)
 

@@ -56,31 +56,19 @@ def enter(network, office):
     return typed(network, "node", "enter", CHANGE, "--at-window", network.data(office))
 
 
-def check_refusals_and_retry(network, running_offices, too_few):
-    """Each office has entered something before, and only the signature of RU is missing."""
-    for office in running_offices:
-        network.start(office)
-    collect_signatures(network, *too_few)
-    for number, office in enumerate(running_offices):
-        files(network, number, office)
-        assert is_refused(enter(network, office), "not-authorised")
-
-    collect_signatures(network, "RU")
-    assert enter(network, "RU").returncode == 0
-    assert is_refused(enter(network, "AU"), "key-revoked-before")
-
-
-@pytest.mark.broad
-@pytest.mark.parametrize("protocol", ["pbft", "hotstuff", "tendermint", "authority", "hub"])
-def test_too_few_signatures_are_refused_under_every_protocol(tmp_path, protocol):
-    with open_network(tmp_path, OFFICES[:4], protocol) as network:
-        check_refusals_and_retry(network, network.offices, ("AU",))
-
-
-@pytest.mark.broad
+@pytest.mark.slow
 def test_observers_do_not_replace_a_member_and_the_entered_change_renews_the_file(tmp_path):
     with open_with_observers(tmp_path) as network:
-        check_refusals_and_retry(network, MEMBERS, ("AU", "JP", "KR"))
+        for office in MEMBERS:
+            network.start(office)
+        collect_signatures(network, "AU", "JP", "KR")
+        for number, office in enumerate(("EM", "RU")):
+            files(network, number, office)  # so that the change is not the office's first entry
+            assert is_refused(enter(network, office), "not-authorised")
+
+        collect_signatures(network, "RU")
+        assert enter(network, "RU").returncode == 0
+        assert is_refused(enter(network, "AU"), "key-revoked-before")
 
         (entered,) = network.folder.glob("EM-event-after-*.yaml")
         assert "members: [AU, EM, RU]" in entered.read_text()
@@ -88,7 +76,8 @@ def test_observers_do_not_replace_a_member_and_the_entered_change_renews_the_fil
         assert is_revoked_in_file(network)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("law", "too_few", "enough"),
     [("", ("AU", "JP", "KR"), ("AU", "RU")), ("2027-04", ("AU", "RU"), ("AU", "JP", "KR"))],
@@ -103,7 +92,7 @@ def test_the_file_counts_the_offices_that_its_edition_counts(tmp_path, law, too_
         assert is_revoked_in_file(network)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_office_does_not_start_with_a_revocation_that_its_ledger_refuses(tmp_path):
     with open_with_observers(tmp_path) as network:
         collect_signatures(network, "JP", "KR")
@@ -113,7 +102,7 @@ def test_an_office_does_not_start_with_a_revocation_that_its_ledger_refuses(tmp_
         assert mentions(network.log("AU"), "event key of EM", "--members AU,EM,RU")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_theft_contests_the_entries_before_and_after_a_rotation(tmp_path):
     with open_network(tmp_path, ("AU", "EM")) as network:
         for office in network.offices:

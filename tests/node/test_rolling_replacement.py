@@ -12,7 +12,9 @@ from tests.support.paths import ROOT
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.parametrize("model", ["raft", pytest.param("pbft", marks=pytest.mark.broad)])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.usefixtures("forked_starts")
+@pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_the_guide_replaces_a_lost_disk_under_load_and_loses_no_filing(model, tmp_path):
     offices = OFFICES[: DEFAULT_OFFICE_COUNTS[model]]
     outcome, _ = run_replacement(tmp_path, ROOT, model, offices, "EM", has_backup=True)

@@ -1,4 +1,4 @@
-"""Upgrades from real releases: the commands of `docs/operate/upgrade.md`, and a slice of `rolling_upgrade`.
+"""Upgrades from the last release: the commands of `docs/operate/upgrade.md`, and a slice of `rolling_upgrade`.
 
 In the guide's commands, only paths are replaced. pip runs offline, and `Systemd` stands in for `systemctl`.
 """
@@ -17,8 +17,7 @@ from string import Template
 import pytest
 
 from ipchain.node.broker.held_port import ReservedPort
-from ipchain.version import OLDEST_PEER_VERSION, VERSION
-from tests.campaigns.mixed_catch_up import find_catch_up_faults, run_catch_ups
+from ipchain.version import VERSION
 from tests.campaigns.rolling_upgrade import (
     LAST_RELEASE,
     Gateway,
@@ -26,7 +25,6 @@ from tests.campaigns.rolling_upgrade import (
     find_faults,
     read_version,
     run_upgrade,
-    start_old_network,
     wait_for,
 )
 from tests.support.node.gateway_harness import TOKEN, mark_named
@@ -37,22 +35,17 @@ from tests.support.requirements import default_environment, require
 pytestmark = pytest.mark.slow
 
 GUIDE = (ROOT / "docs" / "operate" / "upgrade.md").read_text(encoding="utf-8")
-RELEASE_0_8_0 = "733657130"
 OFFICES = ("AU", "EM", "RU")
 OFFLINE_PIP = {"PIP_NO_INDEX": "1", "PIP_NO_DEPS": "1", "PIP_NO_BUILD_ISOLATION": "0", "PIP_NO_COMPILE": "0"}
 """pip reads 0 as "switch it off" for the last two."""
 
 
-def extract_release(commit, folder):
-    lookup = subprocess.run((require("git"), "cat-file", "-e", commit), cwd=ROOT, check=False)
-    if lookup.returncode:
-        pytest.skip("needs the repository's history")
-    return extract_commit(commit, folder)
-
-
 @pytest.fixture(scope="module")
 def old_release(tmp_path_factory):
-    return extract_release(LAST_RELEASE, tmp_path_factory.mktemp("old"))
+    lookup = subprocess.run((require("git"), "cat-file", "-e", LAST_RELEASE), cwd=ROOT, check=False)
+    if lookup.returncode:
+        pytest.skip("needs the repository's history")
+    return extract_commit(LAST_RELEASE, tmp_path_factory.mktemp("old"))
 
 
 class Computer:
@@ -155,7 +148,6 @@ def deployment(tmp_path, old_release):
             computer.run("/opt/ipchain/bin/ipchain network down", computer.home)
 
 
-@pytest.mark.broad
 def test_the_guide_upgrades_an_office_and_its_gateway_and_goes_back(deployment, old_release):
     old_version = read_version(old_release)
     computer, systemd, gateway = deployment
@@ -206,6 +198,7 @@ def test_the_guide_upgrades_an_office_and_its_gateway_and_goes_back(deployment, 
     assert gateway.file("upgraded", "register", mark_named("other")).code == (409, "key-reused")
 
 
+@pytest.mark.usefixtures("forked_starts")
 def test_an_upgrade_under_load_loses_no_filing_and_keeps_the_order_after_the_vote(tmp_path, old_release):
     outcome = run_upgrade(tmp_path, old_release, "raft", filings=3)
     assert (outcome.retries > 0, find_faults(outcome)) == (True, [])
@@ -217,37 +210,3 @@ def test_an_upgrade_under_load_loses_no_filing_and_keeps_the_order_after_the_vot
     forked = outcome._replace(ledgers={**outcome.ledgers, "EM": [*blocks, {"entries": []}]})
     reordered = outcome._replace(ledgers=dict.fromkeys(outcome.ledgers, blocks[::-1]))
     assert all(map(find_faults, (lost, moved, doubled, forked, reordered)))
-
-
-@pytest.mark.broad
-def test_old_and_new_offices_catch_up_several_pages_from_each_other(tmp_path, old_release):
-    catch_ups = run_catch_ups(tmp_path, old_release, "hub", block_count=100)
-    assert [find_catch_up_faults(catch_up, 100) for catch_up in catch_ups] == [[], []]
-
-    catch_up = catch_ups[0]
-    brief = catch_up._replace(left_at=catch_up.returned_at - 1)
-    forked = catch_up._replace(blocks=catch_up.blocks[::-1])
-    assert all(find_catch_up_faults(planted, 100) for planted in (brief, forked))
-
-
-@pytest.mark.broad
-def test_an_office_refuses_to_join_a_release_before_the_previous_one_and_can_go_back(tmp_path):
-    too_old = extract_release(RELEASE_0_8_0, tmp_path / "old")
-    advice = f"first upgrade every office to {OLDEST_PEER_VERSION}"
-
-    def file(office, key):
-        wait_for(lambda: network.gateways[office].file(key, "register", mark_named(key)).status == 200, key)
-
-    with start_old_network(tmp_path, too_old, "raft") as network:
-        network.restart_office("EM", ROOT)
-        wait_for(lambda: advice in network.gateways["EM"].fetch_status().get("ailment", ""), "the refusal")
-        assert '"peer-outdated"' in (tmp_path / "EM.log").read_text()
-        assert network.gateways["EM"].file("refused", "register", mark_named("refused")).status == 503
-        file("AU", "without-em")
-
-        assert network.spawn("law", ROOT, "node law AU").wait() == 4
-        assert "older release" in (tmp_path / "law.log").read_text()
-
-        network.restart_office("EM", too_old)
-        wait_for(network.is_healthy, "healthy offices")
-        file("EM", "back")

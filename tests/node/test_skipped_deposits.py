@@ -6,12 +6,17 @@ from datetime import date
 import pytest
 
 from ipchain.cli.exit_codes import Exit
+from ipchain.cli.offices.running_office import wait_until_set_or_gone
 from tests.support.node.deposit_desk import Desk
 from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
 
 TODAY = date(2026, 3, 2)
 
-pytestmark = [pytest.mark.slow, pytest.mark.broad, pytest.mark.asyncio]
+pytestmark = [pytest.mark.slow, pytest.mark.asyncio]
+
+
+def give_up_soon(client, event, _timeout_s):
+    return wait_until_set_or_gone(client, event, 0.1)
 
 
 async def test_a_deposit_is_proven_only_once_it_is_executed(tmp_path, capsys, monkeypatch, censored):
@@ -26,7 +31,9 @@ async def test_a_deposit_is_proven_only_once_it_is_executed(tmp_path, capsys, mo
                 return (await client.standing()).skipped
 
             await client.hand_in(TODAY, "first", mark(1))
-            await desk.at("EM", deposit, Exit.NOT_TESTED)
+            with monkeypatch.context() as patch:
+                patch.setattr("ipchain.cli.offices.filing.wait_until_set_or_gone", give_up_soon)
+                await desk.at("EM", deposit, Exit.NOT_TESTED)
             await until(has_skipped)
             await desk.at("EM", "contents read EM recipe --out ann.json", Exit.FAILURE)
             assert not (tmp_path / "ann.json").exists()

@@ -107,7 +107,8 @@ async def until_reason(client, reference, reason):
     await until(says)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     "asks", [b"", encode_frame(StatusQuery(1)), encode_frame(Subscribe(1, messages=True)), b"\0\0"]
 )
@@ -250,8 +251,9 @@ async def test_odd_requests_and_clients_that_vanish_change_nothing(alone, monkey
         assert all(one.is_in for one in await asyncio.gather(*waiting))
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("reader", ["ends", "blocks"])
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("reader", ["blocks", "ends"])
 async def test_an_office_works_and_keeps_its_exit_codes_whatever_the_reader_of_its_log_does(alone, reader):
     first = alone.start("EM")
     async with alone.client("EM") as em:

@@ -126,6 +126,7 @@ LEDGERS = {
 RELAYING = [("all", protocol) for protocol in PROTOCOLS] + [("members", name) for name in PROTOCOLS if name != "hub"]
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(("relay_to", "protocol"), RELAYING)
 @pytest.mark.parametrize("filer", ["QP", "QQ"], ids=["validator", "non-validator"])
 @pytest.mark.parametrize("ledger", LEDGERS)

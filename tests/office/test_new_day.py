@@ -58,6 +58,7 @@ STALLS = {"paused": PAUSED, "crashed": PAUSED.replace("pause", "crash")}
 
 # Under Tendermint the proposer changes with each block, so one that runs makes the block in time.
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("model", "fault"), [*product(MODELS, FAULTS), *product(sorted({*MODELS} - {"tendermint"}), STALLS)]
 )

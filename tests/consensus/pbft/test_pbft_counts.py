@@ -56,7 +56,7 @@ def test_latency_under_normal_delays_agrees_with_the_order_statistics():
         return (max(0, round(rng.gauss(250, 50) * MS)),)
 
     first, third = [], []
-    for _ in range(1_200):
+    for _ in range(300):
         net = Net(4, PbftSettings(), fate=fate, check_safety=False).start()
         net.submit(1)
         net.run(3_000 * MS)

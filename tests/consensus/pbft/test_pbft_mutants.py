@@ -1,4 +1,7 @@
-"""Planted faults: each must be caught by the drawn schedules, or the schedules prove nothing."""
+"""Planted faults: each must be caught by the drawn schedules, or the schedules prove nothing.
+
+`test_pbft_schedules.py` shows that the unchanged code raises no alarm.
+"""
 
 import pytest
 
@@ -29,12 +32,6 @@ def first_catch(seeds, *, patience_us=20_000_000, only_safety=False, **options):
         if not done and not only_safety:
             return NOT_LIVE, seed
     return None
-
-
-@pytest.mark.slow
-def test_the_unchanged_code_raises_no_alarm():
-    assert first_catch(range(25)) is None
-    assert first_catch(range(10), liar=0) is None
 
 
 def test_a_quorum_of_2f_is_caught(monkeypatch):

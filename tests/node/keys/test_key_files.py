@@ -53,7 +53,7 @@ def test_a_sealed_key_opens_with_its_passphrase():
     assert open_key_file(FILE, WHERE, LABEL, PASSPHRASE, test_keys=False) == SEED
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_key_sealed_at_the_real_cost_says_so_and_opens():
     raw = seal_key(SEED, LABEL, PASSPHRASE)
 

@@ -394,7 +394,8 @@ def test_a_peer_is_muted_by_the_clock_of_the_office():
     assert receive(MUTE_US, 0) == ("EM", Heartbeat(1, 1, 0, 0))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 def test_a_port_keeps_trying_however_long_its_broker_is_down(broker, monkeypatch):
     """The delay doubles with each attempt, and 2 ** 1024 does not fit a float."""
     monkeypatch.setattr(port_module, "SHORTEST_WAIT_S", 0.0)

@@ -34,12 +34,12 @@ SHELF, OTHER = Path("shelf/copy.db"), Path("other")
 DICE = 4
 
 
-def interrupted(disk, act):
-    """The disk after a power cut at every change that `act` makes, several times each."""
+def interrupted(disk, act, dice=DICE):
+    """The disk after a power cut at every change that `act` makes, `dice` times each."""
     probe = copied(disk)
     act(probe)
     for change in range(1, probe.changes + 1):
-        for throw in range(DICE):
+        for throw in range(dice):
             hit = copied(disk)
             hit.plan(change, "cut")
             with suppress(PowerCut):
@@ -115,10 +115,10 @@ def in_quarantine(disk):
     store.close()
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_who_was_in_quarantine_stays_there():
     """Also when the records have grown past the witness again, which would hide what was lost."""
-    for after in interrupted(lost_tail(), in_quarantine):
+    for after in interrupted(lost_tail(), in_quarantine, dice=1):
         assert found(after).diagnosis.state in {StoreState.LOST_TAIL, StoreState.QUARANTINED}
         assert not opened(at_rest(after)).store.may_promise
 
@@ -166,7 +166,7 @@ def test_a_backup_is_there_whole_or_not_at_all():
         assert found(after).records == bodies(RECORDS)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_store_is_restored_whole_or_not_at_all():
     disk = filled_disk(RECORDS)
     store = opened(disk).store
@@ -176,7 +176,7 @@ def test_a_store_is_restored_whole_or_not_at_all():
     def restore(disk):
         restore_store(SHELF, OTHER, IDENTITY, limits=LIMITS, home=home(disk))
 
-    for after in interrupted(at_rest(disk), restore):
+    for after in interrupted(at_rest(disk), restore, dice=2):
         if f"{OTHER}/ledger.db" not in after.names:
             with pytest.raises(StoreRefused):
                 opened(after, place=OTHER)

@@ -143,7 +143,7 @@ def says_nothing_more(work, disk):
     assert disk.calls == calls
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_no_room_at_any_write_is_ended_with_the_reserve_or_told_and_loses_nothing():
     """The write that found no room is done with the room of the reserve; the next one is not begun."""
     writes = [call for call, (kind, _) in enumerate(CALLS, 1) if kind in {"write", "create"}]

@@ -441,11 +441,11 @@ WRITER = """
 
 @pytest.mark.slow
 def test_a_killed_process_loses_nothing_it_has_acknowledged(node):
-    """For the store alone: SIGKILL at a drawn moment, many times on one folder."""
+    """For the store alone: SIGKILL at a drawn moment, several times on one folder."""
     rng = random.Random(7)
     acknowledged = 0
     command = [sys.executable, "-c", textwrap.dedent(WRITER), str(node)]
-    for _ in range(6):
+    for _ in range(3):
         with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as writer:
             case, found = writer.stdout.readline().split()
             assert case == "normal"

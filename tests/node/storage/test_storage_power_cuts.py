@@ -25,7 +25,7 @@ def many(most):
     return seen
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_no_acknowledged_record_is_lost_in_500_power_cuts():
     seen = many(CUTS)
 

@@ -36,7 +36,7 @@ def many(disks):
     return seen
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_damage_of_any_kind_is_harmless_or_noticed():
     """On the real SQLite."""
     seen = many(DISKS)

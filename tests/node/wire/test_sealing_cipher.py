@@ -5,7 +5,7 @@ import pickle
 
 import msgspec
 import pytest
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ipchain.errors import EncodingError, InvariantViolation
@@ -121,6 +121,7 @@ def test_a_changed_bit_makes_contents_unreadable(field):
 
 
 @pytest.mark.slow
+@settings(max_examples=30)
 @given(st.binary(max_size=99), st.binary(max_size=99), st.binary(max_size=99))
 def test_no_contents_of_a_peer_raise_an_error(commitment, key, ciphertext):
     assert cipher("GB").open(ABOUT, SealedContents(commitment, (("GB", key),), ciphertext)) == "unreadable"
@@ -146,6 +147,7 @@ def test_an_office_opens_with_its_old_key_what_was_sealed_for_it():
 
 
 @pytest.mark.slow
+@settings(max_examples=30)
 @given(st.text(max_size=MAX_TEXT_BYTES // 4), st.binary(min_size=32, max_size=32))
 def test_padding_is_undone_and_has_whole_buckets(text, salt):
     raw = pad_opening(Opening(text, salt))

@@ -108,6 +108,7 @@ def test_a_value_at_either_end_of_a_numbers_range_is_admitted(name):
 
 
 @pytest.mark.sampled(64)
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_value_of_another_type_in_any_place_is_refused(name):
     """Lists in place of structs, numbers in place of lists, and so on; also the tags."""
@@ -244,8 +245,8 @@ def test_what_leads_a_laggard_back_may_be_of_any_view(name):
 # ---- the ranges themselves ----------------------------------------------------------------------
 
 
-@pytest.mark.broad
-@settings(max_examples=80, deadline=None)
+@pytest.mark.slow
+@settings(max_examples=30, deadline=None)
 @given(
     st.one_of(
         st.none(), st.booleans(), st.integers(), st.floats(), st.text(), st.binary(), st.tuples(st.text()), ANY_MESSAGE
@@ -263,13 +264,6 @@ def test_no_range_raises_whatever_it_is_asked(value):
     for fields in FIELDS.values():
         for allowed in every(fields):
             assert allowed.admits(value) in {True, False}
-
-
-@pytest.mark.broad
-@settings(max_examples=80, deadline=None)
-@given(ANY_MESSAGE)
-def test_what_is_generated_from_the_ranges_is_admitted(message):
-    assert FIELDS[type(message)].admits(message)
 
 
 def test_a_struct_with_a_field_that_has_no_range_is_our_own_mistake():

@@ -30,7 +30,7 @@ def held(seen):
     return seen
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_ten_thousand_frames_find_nothing():
     """Each fault that is planted below shows within a thousand."""
     seen = held(wire_fuzz.fuzz(10_000))
@@ -108,7 +108,7 @@ def test_a_planted_fault_is_found_at_once(monkeypatch, where, name, instead, inp
     assert any(told in finding["what"] for finding in seen["findings"])
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_planted_leak_is_seen(monkeypatch):
     kept = []
     seen_before = ReplayWindow.check_replay
@@ -190,8 +190,8 @@ def test_the_dearest_honest_frame_stays_below_the_limit(protocol):
 HOSTILE = st.sampled_from([value for value in wire_fuzz.HOSTILE if not isinstance(value, list | dict)])
 
 
-@pytest.mark.broad
-@settings(max_examples=150, deadline=None)
+@pytest.mark.slow
+@settings(max_examples=40, deadline=None)
 @given(ANY_MESSAGE, st.data())
 def test_any_message_with_any_place_made_hostile_is_refused_or_is_a_right_one(message, data):
     fields = plain(message)

@@ -27,7 +27,7 @@ def test_only_what_lasts_is_relieved_and_what_waits_is_let_go_once_in_a_while():
     assert one.update(9 * SECOND, is_half_full=False) is none
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_an_office_that_was_too_slow_fetches_what_the_others_decided(tmp_path, monkeypatch):
     """The queue limit is lowered to sixteen messages, and the time limit to almost nothing."""
     monkeypatch.setattr(inbox, "MAX_QUEUED", 16)

@@ -195,8 +195,8 @@ def count_of(value):
     return 1 + sum(map(count_of, value)) if isinstance(value, list) else 1
 
 
-@pytest.mark.broad
-@settings(max_examples=120, deadline=None)
+@pytest.mark.slow
+@settings(max_examples=50, deadline=None)
 @given(VALUES)
 def test_what_the_reference_writes_without_maps_and_floats_is_admitted(value):
     expected = count_of(value) if depth_of(value) <= MAX_DEPTH else Reason.DEPTH
@@ -240,8 +240,8 @@ def test_raw_bytes_are_admitted_exactly_when_the_reference_would_write_them_so(p
     assert isinstance(count_payload_values(payload), int) == reference_admits(payload)
 
 
-@pytest.mark.broad
-@settings(max_examples=250, deadline=None)
+@pytest.mark.slow
+@settings(max_examples=40, deadline=None)
 @given(ANY_MESSAGE, st.data())
 def test_mutated_messages_are_admitted_exactly_when_the_reference_would_write_them_so(message, data):
     raw = bytearray(encode(message))

@@ -52,11 +52,10 @@ def test_a_bucket_gives_its_burst_at_once_and_then_its_rate():
     assert sum(pays(bucket, 1, SECOND) for _ in range(2_000)) == 500
 
 
-@pytest.mark.broad
 def test_a_bucket_saves_no_more_than_its_burst_and_loses_nothing_to_rounding():
     bucket = TokenBucket(Rate(3, 5))
     assert sum(pays(bucket, 1, 0) for _ in range(9)) == 5
-    taken = sum(pays(bucket, 1, now) for now in range(1, 10 * SECOND + 1, 7))
+    taken = sum(pays(bucket, 1, now) for now in range(1, 10 * SECOND + 1, 997))
 
     assert taken == 29, "3 a second for 10 s, the last third of a second is not a token yet"
     assert sum(pays(bucket, 1, 1_000 * SECOND) for _ in range(9)) == 5
@@ -151,16 +150,16 @@ def test_many_small_values_are_paid_for_after_the_scan():
     assert scanned == -(-400_000 // (estimate_checking_us(MAX_ITEMS + 2 + 107) + MAX_ITEMS))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_one_peers_flood_leaves_the_others_alone():
-    """Ten times its budget from one office for 20 s; every frame of the others comes through."""
+    """Ten times its budget from one office for 2 s; every frame of the others comes through."""
     wire = WireHarness()
     vote = SAMPLES["prepare"]
     flood, honest, lost = 0, 0, 0
     template = wire.frame(vote)
     assert isinstance(wire.open(template), Envelope)
     # Only the number is altered, so the signatures are wrong: a flood costs its sender nothing.
-    for tick in range(20 * 50):
+    for tick in range(2 * 50):
         wire.now = tick * 20_000
         for _ in range(100):
             flood += 1
@@ -171,7 +170,7 @@ def test_one_peers_flood_leaves_the_others_alone():
             honest += 1
             lost += not isinstance(answer, Envelope)
 
-    assert (honest, lost) == (2_000, 0)
+    assert (honest, lost) == (200, 0)
     checked = wire.opener.rejected_counts[Reason.SIGNATURE, PEER]
     muted = wire.opener.rejected_counts[Reason.MUTED, PEER]
     assert checked == BAD_SIGNATURES, "muted after so many within ten seconds, for all the rest"

@@ -5,7 +5,6 @@ ipchain: clocks, random sources, threads, the MQTT client with its broker, and E
 """
 
 import asyncio
-import multiprocessing
 import os
 import signal
 import subprocess
@@ -22,7 +21,6 @@ from unittest.mock import patch
 from aiomqtt import MqttError
 from nacl.exceptions import BadSignatureError
 
-from ipchain.cli.offices import node_run
 from ipchain.errors import ComputerError
 from ipchain.node.broker.address import parse_broker_address
 from ipchain.node.clock import RunClock
@@ -37,23 +35,24 @@ from ipchain.node.storage.reserve import ReserveLimits
 from ipchain.node.wire.opener import FrameOpener
 from ipchain.node.wire.reasons import WireError
 from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
+from tests.support.node.forked_command import Forked
 from tests.support.node.signed_votes import SignedVotes
-
-_FORKS = multiprocessing.get_context("forkserver")
 
 
 class RealProcess:
     """`ipchain node` in a forked process."""
 
     def __init__(self, broker, _consortium, office, home, *, new):
-        options = {"broker": str(broker.address), "credentials": broker.tls_for(office).folder, "new": new}
-        _FORKS.set_forkserver_preload(["unittest.mock", *(name for name in sys.modules if name.startswith("ipchain."))])
-        self._process = _FORKS.Process(target=_run_command, args=(office, home, options), daemon=True)
-        self._process.start()
+        words = ["node", office, "--consortium", home.parent / "consortium.yaml", "--folder", home, "--test-keys"]
+        words += ["--broker", broker.address, "--credentials", broker.tls_for(office).folder]
+        if new:
+            words.append("--new")
+        with (home / "log").open("ab") as log:
+            self._process = Forked(*words, stdout=log, stderr=log)
 
     @property
     def runs(self):
-        return self._process.is_alive()
+        return self._process.poll() is None
 
     async def kill(self):
         self._process.kill()
@@ -79,14 +78,6 @@ def _is_stopped(pid):
         with suppress(OSError):
             states.add(stat.read_text().rpartition(")")[2].split()[0])
     return states <= {"T", "Z"}
-
-
-def _run_command(office, home, options):
-    sys.stderr = (home / "log").open("a", buffering=1)
-    try:
-        node_run.run(office, consortium=home.parent / "consortium.yaml", folder=home, test_keys=True, **options)
-    except ComputerError:
-        sys.exit(4)
 
 
 _CURRENT = ContextVar("process")

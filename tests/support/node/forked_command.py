@@ -1,7 +1,7 @@
 """`python -m ipchain WORDS` as a process of its own, forked from a server that has done the imports.
 
-Imports are most of a short command and of an office's start, and the tests of real offices make hundreds of both.
-Everything after the imports is the same: arguments, environment, folder, streams, signals and the exit code.
+Imports and the law are most of a short command and of an office's start, and the tests make hundreds of both.
+Everything else is the same: arguments, environment, folder, streams, signals and the exit code.
 Two servers take turns, so that offices differ in their hash seeds. Tests of the start itself use `subprocess`.
 """
 
@@ -22,15 +22,19 @@ from pathlib import Path
 from tempfile import TemporaryFile
 
 PRELOADED = (
-    "app",
-    "offices.consortium",
-    "offices.filing",
-    "offices.key_changes",
-    "offices.node",
-    "offices.node_run",
-    "offices.replay",
+    "cli.app",
+    "cli.offices.consortium",
+    "cli.offices.network",
+    "cli.offices.node",
+    "cli.offices.replay",
+    "consensus.raft.core",
+    "tools.gateway.command",
+    "tools.gateway.server",
 )
-"""Of `ipchain.cli`. A command imports whatever else it needs."""
+"""Of `ipchain`. A command imports whatever else it needs."""
+
+USUAL_OFFICES = "ipchain: 1\ntitle: Usual offices\noffices: [AU, EM, JP, RU]\n"
+"""A scenario that the server loads, which fills the caches of the law."""
 
 READ_AT_START = ("PYTHON", "LANG", "LC_", "TZ")
 """Variables that a fork cannot change."""
@@ -95,6 +99,18 @@ def run_forked(*words, timeout=None, **how):
         out.seek(0)
         err.seek(0)
         return subprocess.CompletedProcess(process.args, process.returncode, out.read(), err.read())
+
+
+def fork_or_spawn(command, *arguments, spawn=subprocess.Popen, **how):
+    """As `subprocess.Popen`, but fork `python -m ipchain WORDS` if its output goes to a file."""
+    words = [] if isinstance(command, str) else [word for word in command if word != "-P"]
+    if words[:3] != [sys.executable, "-m", "ipchain"] or not hasattr(how.get("stdout"), "fileno"):
+        return spawn(command, *arguments, **how)
+
+    env = dict(how.pop("env", os.environ))
+    if env.get("PYTHONPATH") == str(Path(__file__).parents[3]):
+        del env["PYTHONPATH"]  # this checkout has its servers already
+    return Forked(*words[3:], env=env, **how)
 
 
 _until_exit = ExitStack()
@@ -165,10 +181,12 @@ def _watch(pid, news):
 
 if __name__ == "__main__":
     from ipchain.__main__ import main
+    from ipchain.scenario.loader import parse
 
     gc.disable()
     for name in PRELOADED:
-        import_module(f"ipchain.cli.{name}")
+        import_module(f"ipchain.{name}")
+    parse(USUAL_OFFICES, "usual")
     gc.freeze()
     gc.enable()
     _serve()

@@ -25,14 +25,14 @@ def rotate(network, office="EM", at="EM", *words, role="event"):
 
 
 def files(network, number, at="EM"):
-    """The office enters a mark, and another one has it."""
+    """The office enters a mark, and the network's first office has it."""
     asyncio.run(_filed(network, number, at))
 
 
 async def _filed(network, number, at):
     async def is_there():
-        async with connect(network.data("AU"), patience_s=PATIENCE_S) as au:
-            return not (await au.ask(RightQuery(f"mark-{number}", DAY))).reason
+        async with connect(network.data(network.offices[0]), patience_s=PATIENCE_S) as first:
+            return not (await first.ask(RightQuery(f"mark-{number}", DAY))).reason
 
     async with connect(network.data(at), patience_s=PATIENCE_S) as office:
         assert (await office.hand_in(DAY, f"request-{number}", mark(number))).is_in

@@ -18,7 +18,7 @@ from tests.support.node.key_commands import DAY
 from tests.support.node.node_network import PATIENCE_S, open_network
 from tests.support.wording.sentences import mentions, wording
 
-pytestmark = pytest.mark.broad
+pytestmark = pytest.mark.slow
 
 
 @pytest.fixture(scope="module")

@@ -7,7 +7,7 @@ from tests.support.node.dated_gateway import file, registration, start
 from tests.support.node.gateway_harness import gateway_of
 from tests.support.node.node_network import open_network
 
-pytestmark = pytest.mark.broad
+pytestmark = pytest.mark.slow
 
 DAY = "2026-03-02"
 SALE = {"right": "mark", "assignor": "ann", "assignee": "bob", "share": "1/4", "contract": "sale-17"}

@@ -10,9 +10,16 @@ from tests.support.requirements import require
 pytestmark = pytest.mark.slow
 
 
-def test_no_acknowledged_filing_is_lost_or_doubled_and_no_block_is_missed(tmp_path):
-    seen = play(tmp_path, filings=90, clients=4, kills=1)
-    assert (len(seen.acknowledged), seen.retries > 0, faults(seen)) == (90, True, [])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("has_proxy", [False, True], ids=["directly", "through nginx with a generated client"])
+def test_no_acknowledged_filing_is_lost_or_doubled_and_no_block_is_missed(tmp_path, has_proxy):
+    if has_proxy:
+        require("nginx")
+        require("openapi-python-client")
+
+    seen = play(tmp_path, filings=30, clients=4, kills=1, proxy=has_proxy)
+    assert (len(seen.acknowledged), seen.retries > 0, faults(seen)) == (30, True, [])
+    assert seen.anonymous_statuses.keys() == ({401, 503} if has_proxy else set())
 
     lost = seen._replace(acknowledged={**seen.acknowledged, "order-lost": {"state": "pending"}})
     doubled = seen._replace(ledger=seen.ledger * 2, followed=seen.followed * 2)
@@ -20,14 +27,3 @@ def test_no_acknowledged_filing_is_lost_or_doubled_and_no_block_is_missed(tmp_pa
     assert all(map(faults, (lost, doubled, moved, seen._replace(followed=seen.followed[1:]))))
     assert faults(seen._replace(stream_statuses=Counter([200, 502])))
     assert faults(seen._replace(anonymous_statuses=Counter([401, 200])))
-
-
-@pytest.mark.broad
-def test_the_same_holds_through_nginx_with_a_generated_client_and_nothing_is_readable_without_the_token(tmp_path):
-    require("nginx")
-    require("openapi-python-client")
-
-    seen = play(tmp_path, filings=30, clients=4, kills=1, proxy=True)
-
-    assert (len(seen.acknowledged), seen.retries > 0, faults(seen)) == (30, True, [])
-    assert seen.anonymous_statuses.keys() == {401, 503}

@@ -49,7 +49,7 @@ def read_unit_options():
 
 @pytest.fixture(scope="module")
 def gateway(tmp_path_factory):
-    with open_network(tmp_path_factory.mktemp("proxy"), OFFICES) as network:
+    with open_network(tmp_path_factory.mktemp("proxy"), OFFICES, "{protocol: raft, block_interval: 100 ms}") as network:
         for office in OFFICES:
             network.start(office)
         with gateway_of(network, "EM", *read_unit_options()) as running:
@@ -132,7 +132,6 @@ def test_keys_and_names_reach_the_gateway_unchanged(proxy, key, name):
     assert proxy.get(f"/rights/{quote(name, safe='')}", BEARER).json["right"] == name
 
 
-@pytest.mark.broad
 def test_while_the_gateway_is_down_errors_keep_their_format_and_an_event_source_reconnects(gateway, proxy):
     gateway.kill()
     try:
@@ -165,14 +164,12 @@ def generated(proxy, tmp_path_factory):
     return GeneratedClient(proxy.get("/openapi.json", BEARER).text, tmp_path_factory.mktemp("client"))
 
 
-@pytest.mark.broad
 def test_the_python_generator_warns_only_that_it_cannot_send_plain_text(generated):
     assert re.findall(r"^(?:WARNING|ERROR).*", generated.output, re.MULTILINE) == [
         "WARNING parsing POST /api/v1/vouchers within default."
     ], generated.output
 
 
-@pytest.mark.broad
 def test_the_generated_python_client_files_every_act_with_every_field(generated, proxy):
     with generated.connect(proxy) as client:
         for verb in VERBS:
@@ -187,7 +184,6 @@ def test_the_generated_python_client_files_every_act_with_every_field(generated,
             assert entry.act == verb
 
 
-@pytest.mark.broad
 def test_the_generated_python_client_reads_every_route(generated, proxy):
     with generated.connect(proxy) as client:
 
@@ -207,7 +203,6 @@ def test_the_generated_python_client_reads_every_route(generated, proxy):
         assert "BEGIN IPCHAIN" in call("vouch", body=generated.types.File(BytesIO(certificate.encode())))
 
 
-@pytest.mark.broad
 def test_the_python_example_of_the_manual_runs(generated, gateway):
     (example,) = re.findall(
         r"```python\n(.*?)```", (ROOT / "docs" / "operate" / "gateway.md").read_text("utf-8"), re.DOTALL
@@ -219,7 +214,6 @@ def test_the_python_example_of_the_manual_runs(generated, gateway):
     assert output == "final\n"
 
 
-@pytest.mark.broad
 def test_openapi_typescript_gives_every_act_a_type(tmp_path):
     require("node")
     generator = Path(require("openapi-typescript"))

@@ -129,7 +129,7 @@ def check_rights(gateway, old_page, kept_height):
     assert rights == gateway.get("/rights").json["items"]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_every_client_ends_with_the_ledger_of_a_network_that_was_restored_twice(tmp_path):
     with open_network(tmp_path, ("EM",), "{model: raft, block_interval: 10 ms}") as network:
         network.start("EM")

@@ -45,7 +45,9 @@ XML = {"Accept": "application/xml"}
 
 @pytest.fixture(scope="module")
 def gateway(tmp_path_factory):
-    with open_network(tmp_path_factory.mktemp("gateway"), ("US",)) as network:
+    with open_network(
+        tmp_path_factory.mktemp("gateway"), ("US",), "{protocol: raft, block_interval: 100 ms}"
+    ) as network:
         network.start("US")
         with gateway_of(network, "US") as running:
             yield running
@@ -65,7 +67,7 @@ def test_a_key_with_another_date_is_refused_and_a_retry_without_a_date_is_a_repe
     assert answers[-1].code == (409, "key-reused")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_restart_of_office_and_gateway_changes_no_answer(gateway):
     def answers():
         return [

@@ -13,7 +13,7 @@ from tests.support.node.gateway_harness import API, BEARER, gateway_of, mark_nam
 from tests.support.node.node_network import open_network
 
 OFFICES = ("AU", "EM", "JP", "US")
-MODELS = ("raft", "pbft", "hotstuff", "tendermint", "authority", "hub")
+MODELS = ("pbft", "raft", "hotstuff", "tendermint", "authority", "hub")
 
 
 @pytest.mark.slow
@@ -32,7 +32,8 @@ def test_an_opposition_six_months_after_a_past_filing_is_late(tmp_path):
     assert within_receipt["on"] == "2026-08-25"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize("model", MODELS)
 def test_a_sequence_of_past_days_is_honoured_at_every_office(tmp_path, model):
     days = dict(zip(OFFICES, ("2025-01-10", "2025-06-10", "2025-06-10", "2026-02-01"), strict=True))
@@ -42,8 +43,9 @@ def test_a_sequence_of_past_days_is_honoured_at_every_office(tmp_path, model):
     assert {office: reply["on"] for office, reply in counted.items()} == days
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("law", ["2026-12", "2027-01", ""])
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize("law", ["", "2026-12", "2027-01"])
 def test_the_gateway_names_the_day_that_counted_also_after_a_restart(tmp_path, law):
     with open_network(tmp_path, ("US",), law=law) as network:
         network.start("US")

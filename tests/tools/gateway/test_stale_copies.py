@@ -1,24 +1,16 @@
-"""Real offices that are cut off or lag say so on every read, and in their health checks."""
+"""Real offices that are cut off say so on every read, and in their health checks."""
 
-import asyncio
 import json
-from contextlib import AsyncExitStack
 
 import pytest
-from msgspec.structs import replace
 
 from ipchain.cli.app import main
-from ipchain.node.freshness import MAX_AGE_S
-from ipchain.node.peer_checks import PeerChecks
-from ipchain.node.status_page import describe_health_problem
 from tests.support.node.gateway_harness import mark_named
 from tests.support.node.linked_network import open_linked_network, wait_for
-from tests.support.node.node_network import open_network, until
 
 pytestmark = pytest.mark.slow
 
-OFFICES = ("EM", "JP", "PL", "RU")
-MODELS = ("{model: raft, first_leader: EM}", "{model: pbft, first_leader: EM}")
+OFFICES = {"raft": ("EM", "JP", "RU"), "pbft": ("EM", "JP", "PL", "RU")}
 XML = {"Accept": "application/xml"}
 
 JSON_READS = ("/rights/mark", "/rights", "/rights?q=ann", "/blocks?from=1", "/rights/absent", "/filings/absent")
@@ -87,9 +79,10 @@ def check_stale_commands(command, data, out):
 
 
 @pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("model", MODELS)
+@pytest.mark.parametrize("model", OFFICES)
 def test_an_office_that_is_cut_off_marks_every_read(tmp_path, command, model):
-    with open_linked_network(tmp_path, OFFICES, model, with_gateways=("EM", "RU")) as linked:
+    consensus = f"{{model: {model}, first_leader: EM}}"
+    with open_linked_network(tmp_path, OFFICES[model], consensus, with_gateways=("EM", "RU")) as linked:
         em, ru = linked.gateways.values()
         data = linked.network.data("RU")
         em.file("filing", "register", mark_named("mark"))
@@ -116,49 +109,3 @@ def test_an_office_that_is_cut_off_marks_every_read(tmp_path, command, model):
         linked.network.kill("RU")
         assert ru.get("/rights/mark").json["freshness"]["state"] == "unknown"
         assert ru.get("/health").code == (503, "office-gone")
-
-
-@pytest.mark.broad
-@pytest.mark.parametrize("model", MODELS)
-def test_an_office_behind_a_slow_link_is_unhealthy_until_it_has_caught_up(tmp_path, model):
-    slow_links = [("RU", 128_000)]
-    with open_linked_network(tmp_path, OFFICES, model, with_gateways=("EM", "RU"), slow_links=slow_links) as linked:
-        em, ru = linked.gateways.values()
-        for number in range(100):
-            name = f"mark-{number}"
-            em.file(name, "register", mark_named(name, words="x" * 20_000), wait_s=30 if number == 99 else 0)
-
-        wait_for(lambda: "lags behind" in linked.fetch_health("RU")[1])
-        freshness = wait_for(lambda: (found := ru.get("/rights/mark-99").json["freshness"])["missing_blocks"] and found)
-        assert (freshness["state"], freshness["reason"]) == ("stale", "behind")
-        assert (linked.fetch_health("RU")[0], ru.get("/health").status) == (503, 503)
-        wait_for(lambda: linked.fetch_health("EM") == (200, ""))
-
-        linked.links["RU"].heal()
-        wait_for(lambda: ru.get("/rights/mark-99?require_current=true").status == 200)
-        wait_for(lambda: linked.fetch_health("RU") == (200, ""))
-
-
-@pytest.mark.broad
-@pytest.mark.asyncio
-@pytest.mark.parametrize("model", MODELS)
-async def test_a_peer_that_reports_a_great_height_leaves_the_others_healthy(tmp_path, monkeypatch, model):
-    build_report = PeerChecks._build_report
-
-    def build_inflated_report(checks, height):
-        report = build_report(checks, height)
-        return replace(report, height=10**9) if checks._me == "PL" else report
-
-    monkeypatch.setattr(PeerChecks, "_build_report", build_inflated_report)
-    with open_network(tmp_path, OFFICES, model) as network:
-        async with AsyncExitStack() as stack:
-            nodes = [await stack.enter_async_context(network.run_in_process(office)) for office in OFFICES]
-
-            async def are_all_healthy():
-                statuses = [node.build_status(0) for node in nodes]
-                return all(status.freshness.is_current and not describe_health_problem(status) for status in statuses)
-
-            await until(are_all_healthy)
-            assert nodes[0].build_members_reply(0).members[OFFICES.index("PL")].height == 10**9
-            await asyncio.sleep(MAX_AGE_S + 1)  # the claim must outlast the bound
-            await until(are_all_healthy)

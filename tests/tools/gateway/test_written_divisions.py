@@ -17,7 +17,7 @@ def sell(seller, buyer, **scope):
     return {"right": "nova", "assignor": seller, "assignee": buyer, **scope}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_every_reply_lists_the_written_divisions_also_after_a_restart(tmp_path):
     with open_network(tmp_path, ("EM",)) as network:
         start(network)
