@@ -53,7 +53,8 @@ def test_each_latency_need_is_tested_with_the_filings_of_joining_offices(need, v
     assert outcome.trial.has_joiners
 
 
-def test_too_few_founders_are_named_as_the_reason():
+def test_too_few_founders_are_named_as_the_reason(monkeypatch):
+    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub", "raft"))
     advice = advise({"filings": {"PL": 15000, "CZ": 9000}, "joining": {"DE": 70000}, "needs": {"down": 1}})
 
     assert (advice.register.conflict, advice.register.conflict_joined) == (("down",), ())

@@ -4,6 +4,7 @@ import pytest
 
 import ipchain
 from ipchain.foundation.names import SECOND
+from ipchain.tools.advice.needs import model
 from ipchain.tools.advice.needs.model import Trial
 from ipchain.tools.advice.needs.trials import build_trial_keys
 from ipchain.tools.advice.register import choose_register
@@ -33,7 +34,8 @@ def test_two_offices_are_too_few_for_a_standby_and_an_arbiter():
 
 
 @pytest.mark.slow
-def test_four_offices_with_one_down_are_offered_the_standby_and_told_whom_they_trust():
+def test_four_offices_with_one_down_are_offered_the_standby_and_told_whom_they_trust(monkeypatch):
+    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub", "standby", "pbft"))
     file = {"filings": FOUR, "needs": {"down": 1}}
     advice = advise(file)
     down, *_ = advice.register.chosen_row.results
