@@ -163,6 +163,7 @@ def followed(tmp_path, north, south, more):
     return ipchain.run(written(tmp_path, LINKED.replace("NORTH", north).replace("SOUTH", south).replace("MORE", more)))
 
 
+@pytest.mark.slow
 def test_a_quorum_of_the_sender_does_not_make_the_rules_fit(tmp_path):
     result = followed(tmp_path, "100 %", "{quota: 4/5}", "LT: no, EE: no")
     assert (result.ask("decision", "m").value, result.ask("outcome", "shown").value) == ("adopted", "no")

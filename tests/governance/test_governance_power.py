@@ -333,6 +333,7 @@ def test_members_everybody_needs_do_not_count_towards_that_limit():
     assert sum(shapley(power)) == 1
 
 
+@pytest.mark.slow
 def test_minimal_coalitions_of_two_hundred_equal_members_are_those_of_the_quota():
     game = weighted(*[1] * 200, needed=134)
 

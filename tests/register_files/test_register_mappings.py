@@ -307,6 +307,7 @@ def test_the_first_designs_of_two_applications_are_two_designs():
 
 
 @pytest.mark.sampled(4)
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize("form", ["table", "xml", "json"])
 @pytest.mark.parametrize("separator", [", ", ",", " / ", " and ", "\u3001"])
 def test_another_separator_of_owners_is_asked_for(form, separator):
@@ -456,6 +457,7 @@ def test_a_translation_without_a_date_of_grant_is_asked_for_and_is_no_second_rig
 
 
 @pytest.mark.sampled(16)
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("form", ["table", "xml", "json"])
 @pytest.mark.parametrize("field", [field for field in FIELDS if field != "number"])
 def test_one_place_for_the_number_and_another_field_is_read_or_refused(form, field):
@@ -529,6 +531,7 @@ def test_a_status_beside_the_bibliographic_data_of_st36_is_read():
     assert read(text, status="filed", columns=(("number", "@doc-number"),)).imported[0].state == "discontinued"
 
 
+@pytest.mark.slow
 def test_the_guess_keeps_co_owners_among_holders_and_applicants(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     text = "Number,Status,Applicant 1,Applicant 2,Assignee (1),Assignee (2)\n7,Filed,Al,,Cy,Di\n8,Filed,Al,Bo,,\n"

@@ -231,6 +231,7 @@ def test_a_country_after_the_owner_is_the_owners_only_if_the_numbers_are_of_one_
     assert [right.country for right in read(register.format("3301299"), "EM").imported] == ["GB", "US"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("heading", "first", "last"), [("Country", "GB", "JP"), ("Territory", "JP", "GB")])
 def test_another_office_may_be_far_down_a_sorted_list(heading, first, last):
     rows = "".join(f"{first},{1000 + index},A,Filed,Ann\n" for index in range(501))

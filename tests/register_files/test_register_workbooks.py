@@ -186,6 +186,7 @@ def test_a_print_setting_is_not_the_place_of_a_cell():
     assert len(read(workbook(sheet, settings='<pageSetup pageOrder="overThenDown"/>')).imported) == 99
 
 
+@pytest.mark.slow
 def test_a_long_sheet_is_read_whole_only_if_its_top_has_records(monkeypatch):
     monkeypatch.setattr(module, "_TOP_BYTES", 9_500)
     lines = [(number, "Ann", "Registered") for number in range(1, 100)]

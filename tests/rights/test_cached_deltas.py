@@ -2,6 +2,8 @@
 
 import tracemalloc
 
+import pytest
+
 from ipchain.rights.office_law.clauses import NEWEST_EDITION
 from ipchain.rights.records.neighbours import Neighbours
 from ipchain.rights.register import Registers
@@ -30,5 +32,6 @@ def measure_retained_bytes(dealing_count):
     return retained_bytes
 
 
+@pytest.mark.slow
 def test_memory_grows_linearly_with_the_dealings_in_a_shared_right():
     assert measure_retained_bytes(200) < 5 * measure_retained_bytes(50)

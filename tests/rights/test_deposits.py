@@ -48,6 +48,7 @@ def broken(result):
     return {one.id: one.observed.key for one in result.verdicts if one.finding is Finding.DOES_NOT_HOLD}
 
 
+@pytest.mark.slow
 def test_each_step_ends_as_the_rules_say_and_only_holders_have_contents():
     result = played(STORY)
 

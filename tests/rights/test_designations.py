@@ -82,6 +82,7 @@ def test_a_direct_filing_keeps_the_ordinary_period():
     holds("GB, EM", [*steps, "jump: 2026-04-14", act("oppose", "by: k", "EM") + " => window-closed"])
 
 
+@pytest.mark.slow
 def test_a_premature_opposition_is_told_the_first_and_the_last_day():
     line = answer_of("GB, CN", OPPOSED_EARLY).steps[-1].became.en
     assert all(text in line for text in ("Arts. 12, 45", "earliest date: 1 February 2026", "deadline: 1 May 2026")), (

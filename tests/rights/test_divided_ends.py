@@ -19,6 +19,7 @@ from tests.support.wording.sentences import wording
 pytestmark = pytest.mark.slow
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("details", ["", "by: ann", "part_of: [9, 25]"])
 def test_a_surrender_ends_all_divisions_of_its_owner_in_one_register(details, mode):
@@ -27,6 +28,7 @@ def test_a_surrender_ends_all_divisions_of_its_owner_in_one_register(details, mo
     assert story.map_owners("JP") == {9: "ann", 25: "ann"}
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("details", ["", "by: ann"])
 def test_a_surrender_leaves_the_buyers_class(details, mode):
@@ -169,6 +171,7 @@ def test_one_decision_may_end_two_oppositions_after_the_term():
     )
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("offices", [("IB", "GB"), ("GB", "IB")])
 def test_an_international_registration_without_a_class_is_neither_extended_nor_renewed(mode, offices):

@@ -99,6 +99,7 @@ def test_a_pledge_encumbers_all_divisions_until_it_is_discharged(mode):
     assert count_pledges(step("discharge", "GB", "by: bank")) == [0, 0]
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize(("territory", "offices"), [("GB", ("GB", "JP")), ("JP", ("JP", "GB")), ("JP", ("GB", "EM"))])
 def test_an_office_outside_the_territory_records_a_licence_as_for_an_undivided_mark(territory, offices, mode):
@@ -114,6 +115,7 @@ def test_a_recordal_outside_the_territory_reaches_all_divisions(mode):
     assert [[licence.office for licence in holding.right.licences] for holding in holdings] == [["GB", "JP"]] * 2
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("territory", ["[FR]", "[GB, FR]"])
 def test_a_member_state_means_the_regional_mark_of_another_division(territory, mode):
@@ -134,6 +136,7 @@ DIVIDED_AT = pytest.mark.parametrize("offices", [("GB", "JP"), ("GB",)], ids=["b
 RELEASED_CLASS = pytest.mark.parametrize(("released", "kept"), [(9, 25), (25, 9)])
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("mode", MODES)
 @DIVIDED_AT
 @RELEASED_CLASS
@@ -155,6 +158,7 @@ def test_a_further_recordal_leaves_out_the_class_whose_licence_has_ended(release
     assert classes == {kept}
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("mode", MODES)
 @DIVIDED_AT
 @RELEASED_CLASS
@@ -191,6 +195,7 @@ def license_to_lea(term, goods=""):
     return step("license", "GB", f"from: ann, to: lea, territory: [GB], sublicence: yes, term: {term}{goods}")
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("sold", ["territory: [JP]", "part_of: [25]"])
 def test_a_sublicence_takes_the_longer_head_licence_although_that_follows_a_division(sold, mode):
@@ -289,6 +294,7 @@ def test_a_part_that_a_sale_leaves_without_classes_keeps_no_royalty_running():
     assert story.sum_debts() == 200
 
 
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize("mode", OWN_REGISTERS)
 @pytest.mark.parametrize("is_divided", [False, True], ids=["whole", "divided"])
 @pytest.mark.parametrize(("office", "reason"), [("IB", "sublicence-not-recordable"), ("CH", "not-owner")])
@@ -409,6 +415,7 @@ def test_an_undated_pledge_ranks_from_its_first_request_although_another_office_
     assert list_pledge_ranks(story, "EM") == ranks
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("scope", ["territory: [EM]", "part_of: [25]"])
 def test_a_sale_leaves_pledges_the_ranks_that_a_notice_abroad_has_given_them(mode, scope):

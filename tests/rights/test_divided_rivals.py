@@ -63,6 +63,7 @@ def test_a_licence_of_several_divisions_competes_with_their_later_sale(mode, off
     assert has_effect(story, "s5", office)
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize(("steps", "owner"), [(EU_APART, "cy"), ((EU_APART[0], "jump: 1 year"), "bob")])
 def test_a_sale_that_is_recorded_abroad_passes_a_country_only_if_it_was_bought_back(mode, steps, owner):

@@ -40,10 +40,12 @@ def error_of(*steps, top=""):
     return problem
 
 
+@pytest.mark.slow
 def test_an_application_whose_fees_are_played_lapses_without_them():
     played(PLAYED, "jump: 3 years", top="expect: [{at_end: {right: drill, status: discontinued}}]\n")
 
 
+@pytest.mark.slow
 def test_the_price_of_a_fee_is_not_promised_for_the_months_with_a_surcharge():
     said = next(one.en for one in played(PLAYED, "jump: 2 years").remarks if "surcharge" in one.en)
     assert said.index("31 March 2028") < said.index("surcharge") < said.index("31 July 2028")
@@ -68,6 +70,7 @@ def test_a_refused_erasure_is_told_before_the_day_of_the_deposit():
     assert ("erasure" in asked.question.en, asked.value) == (True, "no")
 
 
+@pytest.mark.slow
 def test_a_deposit_is_proved_on_another_ledger():
     top = TWO + "expect: [{outcome: {step: proof, is: valid}}]\n"
     played(STAMP, "id: proof, prove: {contents_of: stamp, at_office: US}", top=top)

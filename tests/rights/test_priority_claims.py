@@ -77,7 +77,7 @@ def buy_out(signed, details="share: 50 %", parties="from: b, to: a"):
 CLAIM_OF_BUYER = [filed("US", owner="b", kind="patent"), "jump: 2026-09-08", claim("GB")]
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("steps", "is_unknown"),
     [

@@ -54,6 +54,7 @@ def test_a_sub_licence_stays_within_the_states_of_its_head_licence():
     holds("EM", steps, at_end("licensees: [b, k]"))
 
 
+@pytest.mark.slow
 def test_a_licence_for_a_state_and_its_royalty_end_with_the_eu_mark():
     royalty = "royalty: {amount: 100 EUR, every: 1 month, after_end: 1 year}"
     steps = [*EU_MARK, "id: spanish, " + licence("ES", royalty), "jump: 2027-06-09"]
@@ -117,6 +118,7 @@ def test_the_eu_right_answers_for_a_member_state_without_a_national_right():
     assert (sale_effect.value, licence_effect.value) == ({"EM": "in-effect"}, None)
 
 
+@pytest.mark.slow
 def test_the_status_in_a_member_state_names_the_eu_right_once_the_national_one_has_ended():
     steps = [filed("DE"), act("extend", "to: [EM], route: direct"), "jump: 2028-01-11", act("surrender")]
     questions = ("status: {right: m, at_office: DE, as_of: 2027-06-01}", "status: {right: m, at_office: DE}")

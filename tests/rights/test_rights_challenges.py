@@ -79,6 +79,7 @@ def test_without_facts_the_challenge_is_taken_and_its_day_is_unknown():
     assert [path.rpartition(".")[2] for *_, path in holds(story).missing_facts] == ["after", "counts_from"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_grant_stated", [False, True])
 def test_the_mark_is_registered_when_the_last_of_two_oppositions_fails_after_the_window(is_grant_stated):
     early_grant = [act("grant", office="EM") + " => challenge-pending"] if is_grant_stated else []
@@ -156,6 +157,7 @@ def test_a_claim_to_some_goods_divides_the_mark():
     holds(story, ["at_end: {right: m, owner: a, classes: [25]}"])
 
 
+@pytest.mark.slow
 def test_a_clash_costs_only_its_class_and_an_ended_part_can_be_designated_again():
     holds(
         [
@@ -192,11 +194,13 @@ def test_a_surrender_names_classes_and_the_basic_mark_takes_them_along():
     holds([*story, act("surrender", "part_of: [9]")], ["at_end: {right: m, classes: [25], at_offices: [DE, US]}"])
 
 
+@pytest.mark.slow
 def test_designations_fall_later_if_the_challenge_began_within_five_years():
     story = [filed(), act("extend", "to: [EM]"), "jump: 4 years", named("x", attack("invalidity")), "jump: 3 years"]
     holds([*story, decided("x"), act("license", LICENCE.format("EM", 9), "EM") + " => life-cycle"])
 
 
+@pytest.mark.slow
 def test_a_court_orders_entries_in_the_register_that_it_binds():
     holds(
         [
@@ -264,6 +268,7 @@ def test_a_mark_that_survives_its_invalidation_is_caught(monkeypatch):
 ABROAD = [filed(), act("extend", "to: [EM, US]"), "jump: 1 year"]
 
 
+@pytest.mark.slow
 def test_a_sale_at_one_office_makes_a_right_of_its_own():
     holds(
         [
@@ -293,6 +298,7 @@ def test_a_designation_depends_on_its_basic_mark_whoever_buys_either(sold, basic
     holds([*story, "jump: 5 years", act("surrender", right=basic)], [shows + "status: registered}"])
 
 
+@pytest.mark.slow
 def test_a_sale_may_name_an_office_and_a_class():
     story = [*ABROAD, act("assign", "from: a, to: b, territory: [DE], part_of: [9]")]
     kept = (
@@ -367,6 +373,7 @@ def test_a_decision_after_the_end_of_a_right_leaves_its_royalty_as_it_was():
     holds(steps, ["owed: {by: d, to: a, exactly: 1000 EUR}"], FROM_THE_START)
 
 
+@pytest.mark.slow
 def test_a_royalty_that_stopped_with_its_goods_does_not_go_on_when_the_rest_ends():
     steps = [
         filed(),
@@ -385,12 +392,14 @@ def test_an_early_attack_on_one_class_does_not_take_the_others_from_a_designatio
     holds(steps, ["at_end: {right: m, status: registered, at_offices: [EM]}"])
 
 
+@pytest.mark.slow
 def test_a_basic_mark_whose_end_is_dated_within_its_five_years_takes_its_designations_along():
     ended = "received_on: 2031-01-12, " + decided("x")
     steps = [filed(), act("extend", "to: [EM]"), "jump: 1828 days", named("x", INVALID), ended]
     holds(steps, ["at_end: {right: m, status: cancelled, at_offices: [EM]}"])
 
 
+@pytest.mark.slow
 def test_an_international_registration_that_was_given_up_does_not_return_with_a_new_extension_to_wipo():
     steps = [filed(), act("extend", "to: [EM, IB]"), act("surrender", office="IB")]
     again = act("extend", "to: [IB], route: direct") + " => route-closed"
@@ -417,6 +426,7 @@ def test_of_two_pledges_that_count_from_their_entry_the_one_that_was_received_fi
     assert shown.interests[0][1] == "first"
 
 
+@pytest.mark.slow
 def test_a_renewal_of_a_direct_part_at_wipo_does_not_pay_for_a_later_international_registration():
     direct = [filed(), act("extend", "to: [IB], route: direct"), act("renew", office="IB")]
     steps = [*direct, act("extend", "to: [EM]"), "jump: 10 years", act("renew"), "jump: 1 year"]
@@ -445,6 +455,7 @@ def test_a_certificate_of_a_division_follows_the_right_that_it_was_issued_for(so
     holds([*divided, sale, f"verify: {{certificate_of: paper, at_office: DE}} => {outcome}"])
 
 
+@pytest.mark.slow
 def test_a_refusal_that_was_received_before_the_registration_decides_no_later_challenge():
     early = "received_on: 2026-04-10, " + act("decide", "upheld: yes", "EM", "n")
     attacked = act("challenge", "by: b, ground: invalidity, part_of: [9]", "EM", "n")

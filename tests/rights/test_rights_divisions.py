@@ -34,6 +34,7 @@ def list_rights(run, step_ids):
     return [run.requests.by_id[step_id].entry.right for step_id in step_ids.split()]
 
 
+@pytest.mark.slow
 def test_classes_are_sold_on_through_divisions_of_divisions():
     run = run_story(
         [
@@ -106,7 +107,7 @@ def test_each_sale_of_a_class_is_recorded_abroad():
     run_story(steps, ["legal_effect: {of: resale, in: [DE, JP]}"])
 
 
-@pytest.mark.sampled(3)
+@pytest.mark.slow
 @pytest.mark.parametrize("scope", ["part_of: [25]", "territory: [GB]", "territory: [DE]"])
 def test_a_discharge_and_the_end_of_a_licence_reach_every_division(scope):
     run = run_story(
@@ -125,6 +126,7 @@ def test_a_discharge_and_the_end_of_a_licence_reach_every_division(scope):
     assert [run.law.state.list_licensees(right) for right in ("m", "m/2")] == [(), ()]
 
 
+@pytest.mark.slow
 def test_each_freezing_order_is_lifted_by_itself():
     run_story(
         [

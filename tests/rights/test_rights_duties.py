@@ -193,6 +193,7 @@ def test_a_royalty_goes_on_after_the_right_only_where_the_law_is_known_to_allow_
     assert charged("DE", "offices: [DE]") == (900, 0)
 
 
+@pytest.mark.slow
 def test_a_duty_crosses_to_the_ledger_of_a_designated_office():
     top = "offices: [DE, CH]\nledgers: {a: {offices: [DE]}, b: {offices: [CH]}}\nlinks: [{id: ab, between: [a, b]}]"
     fee = FEE.replace("DE", "CH, fees: played")

@@ -42,7 +42,7 @@ def last_line(offices, steps, language="en", **other):
     return result.answer.steps[-1].became.in_language(language)
 
 
-@pytest.mark.sampled(8)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("offices", "steps", "said"),
     [
@@ -108,6 +108,7 @@ def test_a_refusal_tells_its_rule_its_article_and_its_day(offices, steps, said):
     assert [one for one in said if one not in line] == [], line
 
 
+@pytest.mark.slow
 def test_the_grounds_are_told_in_chinese_too():
     line = last_line("GB", [filed("GB"), "jump: 2036-10-15", act("renew", office="GB")], "zh")
     assert re.search(r"规则.*ss. 42\(1\), 43.*2036", line), line
@@ -128,6 +129,7 @@ def test_a_last_day_is_unverified_if_any_fact_that_it_read_is(key, confidence):
     assert wording("law-refusals.life-cycle-renew", right="ALPHA", last="14 July 2036") in with_grounds(answer)
 
 
+@pytest.mark.slow
 def test_an_end_whose_day_is_unknown_says_so():
     law = law_without("GB", "registers.patent.duties.annual-fee.counts_from")
     text = text_of("GB", [PATENT, act("grant", office="GB"), "jump: 2031-03-03"], law=law)
@@ -135,6 +137,7 @@ def test_an_end_whose_day_is_unknown_says_so():
     assert pattern("answer.at-the-latest").search(answer.text("en"))
 
 
+@pytest.mark.slow
 def test_a_restored_priority_is_not_told_as_lost_and_a_late_restoration_has_its_page():
     steps = [filed("GB", kind="patent"), "jump: 2027-02-12", claiming("m", "US", kind="patent")]
     steps += [act("restore", office="US", right="n")] * 2

@@ -274,6 +274,7 @@ def test_a_later_designation_has_the_name_of_the_international_register():
     assert Story(filed(), renaming("DE"), *later).names().keys() == {"DE", "EM", "RU"}
 
 
+@pytest.mark.slow
 def test_a_change_of_name_changes_nothing_else_and_records_no_assignment():
     licence = act("license", "from: a, to: c, territory: [DE]")
     steps = (*MADRID, "jump: 1 day", licence, sale("a", "b", HALF), act("freeze"))

@@ -58,6 +58,7 @@ def test_a_pledge_follows_the_right_and_stops_its_surrender_until_it_is_discharg
     holds([*story, release, release + " => no-such-interest", act("surrender")], facts=facts)
 
 
+@pytest.mark.slow
 def test_a_seizure_in_one_register_stops_the_sale_at_another_but_not_its_licence():
     holds(
         [
@@ -72,6 +73,7 @@ def test_a_seizure_in_one_register_stops_the_sale_at_another_but_not_its_licence
     )
 
 
+@pytest.mark.slow
 def test_an_insolvent_co_owner_deals_only_through_its_administrator():
     insolvent = act("insolvency", "of: a, administrator: d")
     holds([filed(), HALF, insolvent, licence() + " => insolvent", licence(by="b"), licence(", consent: [d]")])
@@ -184,6 +186,7 @@ def test_what_derives_from_an_outranked_sale_falls_unless_the_next_buyer_is_prot
     holds(story, ["at_end: {right: m, owner_in_law: d}"], {"DE": NOTICE})
 
 
+@pytest.mark.slow
 def test_an_order_corrects_the_record_and_settles_the_claim():
     holds(
         [*double_sale(), order("from: c, to: b")],
@@ -258,6 +261,7 @@ def test_entered_sales_without_a_rival_pass_the_title_whatever_their_dates():
     assert sorted(dict(shown.owners_in_law)["DE"]) == [("b", 2, 3), ("c", 1, 3)]
 
 
+@pytest.mark.slow
 def test_a_decision_on_the_title_to_some_goods_settles_the_rival_claims_to_those():
     sales = [act("assign", "from: a, to: b"), act("assign", "from: a, to: c, signed: 2026-01-14") + " => not-owner"]
     claim = [named("x", act("challenge", "by: d, ground: title, part_of: [9]")), decided("x"), act("use", right="m/2")]
@@ -266,6 +270,7 @@ def test_a_decision_on_the_title_to_some_goods_settles_the_rival_claims_to_those
     assert shown.owners_in_law == (("DE", (("c", 1, 1),)),)
 
 
+@pytest.mark.slow
 def test_a_sale_counts_at_its_own_office_although_that_never_recorded_an_earlier_one():
     abroad = [filed(), act("extend", "to: [EM]"), act("assign", "from: a, to: b", "EM")]
     claim = [named("x", act("challenge", "by: c, ground: title")), decided("x"), act("assign", "from: c, to: d")]

@@ -211,7 +211,7 @@ def test_a_row_of_a_table_is_what_the_register_does(kind, mode, row):
         assert harness.status() == row.next_state.value
 
 
-@pytest.mark.sampled(4)
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
 def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
     cycle = LIFE_CYCLE_TABLES[kind][mode]

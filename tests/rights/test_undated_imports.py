@@ -68,6 +68,7 @@ def test_a_rank_needs_a_filing_date(imported):
     assert ask(imported, settles="GB-1") == {"GB": "unknown"}
 
 
+@pytest.mark.slow
 def test_exports_have_only_the_days_that_are_stated_or_follow_from_them(imported, tmp_path):
     export(imported, tmp_path / "csv", to="csv")
     export(imported, tmp_path / "xml", to="st96")
@@ -88,6 +89,7 @@ def test_an_office_shows_no_stand_in(imported):
     assert list(_describe_state_and_dates(entry, view, date(2026, 3, 2))) == ["registered", "filing date not known"]
 
 
+@pytest.mark.slow
 def test_later_the_status_is_not_known_and_the_ledger_neither_ends_nor_registers_the_right(tmp_path):
     story = (
         "steps:\n"
@@ -112,6 +114,7 @@ def test_a_priority_from_an_undated_filing_is_not_known(tmp_path):
     assert ask(result, priority_date="later") == "unknown"
 
 
+@pytest.mark.slow
 def test_an_undated_patent_has_no_due_dates_and_gains_no_date_through_st96(tmp_path):
     story = "steps: [{at: 2026-06-01, pay: {right: GB-patent-1, at_office: GB, for: annual-fee}, expect: committed}]\n"
     result = play(tmp_path, story, kind="patent", rows="1,Aurora Ltd,Valve,,Granted,,,\n2,Aurora Ltd,Pump,,Lapsed,,,\n")
@@ -161,6 +164,7 @@ def encumbered(tmp_path_factory):
     return ipchain.run(folder / "story.ipchain.yaml", keep_messages=False)
 
 
+@pytest.mark.slow
 def test_no_table_or_record_has_the_day_of_the_import_as_a_fact(encumbered, tmp_path):
     export(encumbered, tmp_path, to="csv")
     tables = {file.stem: file.read_text(encoding="utf-8") for file in tmp_path.glob("*.csv")}

@@ -143,6 +143,7 @@ def test_further_recordals_and_forwarded_ends_draw_no_warning():
     assert [problem.message for problem in problems] == []
 
 
+@pytest.mark.slow
 def test_a_repetition_meets_repeated_and_the_refusal_that_releases_gave(story):
     unmet_ids = [verdict.id for _, verdict in story.expectation_verdicts if verdict.finding is not Finding.HOLDS]
 

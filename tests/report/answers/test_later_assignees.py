@@ -37,7 +37,7 @@ def test_each_country_says_whether_the_licence_binds_the_assignee():
     ]
 
 
-@pytest.mark.sampled(10)
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("steps", "office", "fragments"),
     [

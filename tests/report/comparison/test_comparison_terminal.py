@@ -172,6 +172,7 @@ def test_the_shortest_axis_gives_the_columns_unless_the_grid_is_sparse(cells, ro
     assert arrange(*cells.split()).rows == rows
 
 
+@pytest.mark.slow
 def test_a_mark_goes_on_a_heading_only_if_it_concerns_the_whole_row_or_column():
     grid = arrange("ap", "aq", "ar", "bp", "bq")
     assert grid.place_mark({"aq", "bq", "ar"}) == MarkPositions(rows=[1, 2])

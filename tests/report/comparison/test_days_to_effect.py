@@ -100,6 +100,7 @@ def test_every_output_of_a_stored_comparison_opens_with_the_table(language):
     assert markdown.index("| 24 | 54 |") < markdown.index("\n## ")
 
 
+@pytest.mark.slow
 def test_records_without_days_and_options_with_one_design_give_no_table():
     older = plant(lambda runs: [replace(run, dealings=()) for run in runs])
     same_law = shown(STORY.replace("consensus: hub", "") + "compare: {axes: {consensus: [hub, raft]}, seeds: 1}\n")
@@ -132,6 +133,7 @@ def test_of_many_dealings_those_that_differ_open_and_the_details_have_all():
     assert format_comparison_markdown(page_data).count("| US |") == 5 + 200
 
 
+@pytest.mark.slow
 def test_of_many_options_the_first_screen_compares_the_designs_with_all_else_equal(monkeypatch):
     monkeypatch.setattr(days, "_MAX_OPENING_ROWS", 2)
     comparing = """\
@@ -146,6 +148,7 @@ compare:
     assert "2027-03-06" in table.caption
 
 
+@pytest.mark.slow
 def test_the_legend_explains_only_the_marks_that_occur_and_says_that_pledges_are_left_out():
     legend = days.describe_opening_tables(shown(DESIGNS.replace("one-office, ", "")), ENGLISH)
 

@@ -116,6 +116,7 @@ def test_an_axis_without_effect_is_significant_in_no_row():
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("baseline", "variants"),
     [

@@ -176,6 +176,7 @@ def test_the_power_after_a_close_ballot_is_not_exact_in_few_runs(tmp_path):
     assert significances == {"banzhaf": "exact", "banzhaf_after": "not-tested"}
 
 
+@pytest.mark.slow
 def test_a_missing_p99_says_how_many_samples_it_needs(tmp_path):
     outputs, _ = run(tmp_path, CRASH.replace("1-3", "1").replace("messages_per_entry", "commit_latency.p99"))
 
