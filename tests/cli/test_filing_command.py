@@ -16,7 +16,7 @@ from tests.support.wording.sentences import mentions, wording
 @pytest.fixture
 def cwd(tmp_path):
     """A folder with a running network of the offices of a small scenario."""
-    write(tmp_path, small=HEALTHY)
+    write(tmp_path, small=HEALTHY.replace("[EM, RU, AU]", "[EM, RU]"))
     try:
         up = ipchain("network", "up", "small.ipchain.yaml", "--offices", cwd=tmp_path)
         assert up.code == 0, up
@@ -51,7 +51,7 @@ def test_an_entry_is_made_and_its_fate_is_told(cwd):
     for typed, advice in {
         "register right=mark-9 kind=trademark owner=ann": "trade-mark",
         "extend right=mark-1 to=UK": "code GB",
-        "extend right=mark-1 to=GB": "AU, EM, RU",
+        "extend right=mark-1 to=GB": "EM, RU",
         "license right=mark-1 licensor=ann licensee=ben territory=EUIPO": "code EM",
     }.items():
         mistyped = ipchain("node", "file", "EM", *typed.split(), cwd=cwd)

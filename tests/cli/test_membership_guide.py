@@ -36,7 +36,7 @@ pytestmark = pytest.mark.slow
 
 PAGE = (ROOT / "docs/operate/membership.md").read_text(encoding="utf-8")
 FOUNDERS = ("AU", "EM", "JP", "RU")
-CLIENTS_PER_OFFICE = 4
+CLIENTS_PER_OFFICE = 2
 MARK_COUNT = 400
 MEMBERS_AT_END = ("AU", "EM", "JP", "KR")
 

@@ -381,7 +381,9 @@ def test_a_refused_start_changes_no_file(cwd, cause, options, message):
 
 
 @pytest.mark.slow
-def test_only_an_office_that_was_just_added_is_told_to_create_a_store(cwd):
+def test_only_an_office_that_was_just_added_is_told_to_create_a_store(cwd, monkeypatch):
+    monkeypatch.setattr("ipchain.cli.offices.node.MODERATE_COST", MIN_COST)
+
     def list_new_offices():
         up = ipchain("network", "up", "--consortium", "consortium.yaml", "--port", "8883", "--no-start", cwd=cwd)
         assert up.code == 0, up

@@ -236,7 +236,7 @@ def test_every_make_target_says_what_it_does():
 
 
 @pytest.mark.slow
-def test_the_documents_show_what_the_demo_prints_and_draws(tmp_path):
+def test_the_documents_show_what_the_demo_prints_and_draws_and_it_fits_43_lines_also_when_repeated(tmp_path):
     """Out of date? `make docs` renews them."""
     output = run_demo(tmp_path)
 
@@ -244,11 +244,7 @@ def test_the_documents_show_what_the_demo_prints_and_draws(tmp_path):
     assert words_of(tmp_path) in PICTURE.read_bytes()
     assert any(f"images/{PICTURE.name}" in read(path) for path in DOCUMENTS)
 
-
-@pytest.mark.slow
-def test_the_demo_fits_43_lines_of_100_columns_also_when_it_is_repeated(tmp_path):
-    for _ in range(2):
-        lines = run_demo(tmp_path).splitlines()
+    for lines in (output.splitlines(), run_demo(tmp_path).splitlines()):
         assert len(lines) <= 43
         assert max(map(len, lines)) <= 100
     assert lines[-2].endswith("ipchain run tour --signatures ed25519 --transport memory")

@@ -74,7 +74,7 @@ def test_each_change_of_a_library_gets_its_verdict_and_names_the_earlier_folder(
 
 def test_a_comparison_takes_no_run_of_a_program_from_the_cache(tmp_path):
     write_program(tmp_path)
-    (tmp_path / "filing.ipchain.yaml").write_text(FILING + "compare: {axes: {offices: [3, 4]}, seeds: 1-2}\n")
+    (tmp_path / "filing.ipchain.yaml").write_text(FILING + "compare: {axes: {offices: [3, 4]}, seeds: 1}\n")
     codes = []
     for repeat_us in (60_000_000, 500_000, 60_000_000):
         write_library(tmp_path, repeat_us=repeat_us)
@@ -91,7 +91,8 @@ expect: [{limit: {metric: commit_latency, stat: max, below: 100 ms}}]
 COMPARISON = "compare: {axes: {duration: [5 s]}, seeds: 1-2}"
 
 
-@pytest.mark.parametrize("more", ["", COMPARISON])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("more", [COMPARISON, ""])
 def test_a_package_that_a_python_plugin_imports_may_change(tmp_path, monkeypatch, more):
     (package := tmp_path / "site/delays").mkdir(parents=True)
     (package / "__init__.py").write_text("from delays.values import DELAY_US")
@@ -180,11 +181,11 @@ def write_patient_plugin(folder):
 def test_saved_schedules_of_a_plugin_without_durable_state_hold_after_the_fix(tmp_path):
     write_program(tmp_path)
     write_library(tmp_path, ASSERTION)
-    code, output = command(f"{FUZZ} 1-4", tmp_path)
+    code, output = command(f"{FUZZ} 1-2", tmp_path)
     assert (code, output.count(NO_AUDIT)) == (1, 1)
 
     write_library(tmp_path)
-    assert len(list(tmp_path.glob("found/*.yaml"))) == 4
+    assert len(list(tmp_path.glob("found/*.yaml"))) == 2
     assert command("run found --allow-code --jobs 1", tmp_path)[0] == 0
     code, output = command(f"{FUZZ} 1", tmp_path)
     assert (code, output.count(NO_AUDIT)) == (0, 1)

@@ -55,10 +55,12 @@ NEVER_CALLED = {
 }  # fmt: skip
 READS_THE_CALENDAR = {"now", "today", "utcnow"}
 
+_JUDGED_NODES = {ast.Import, ast.ImportFrom, ast.Attribute, ast.Name, ast.Call}
+
 
 def found(source, module):
     """Every breach in the source of this module, as `line: what`."""
-    nodes = list(ast.walk(ast.parse(source)))
+    nodes = [node for node in ast.walk(ast.parse(source)) if type(node) in _JUDGED_NODES]
     names = _imported_names(nodes)
     return [f"{node.lineno}: {what}" for node in nodes for what in _breaches(node, names, module)]
 
@@ -76,12 +78,12 @@ def _imported_names(nodes):
 
 
 def _breaches(node, names, module):
-    if isinstance(node, ast.Import | ast.ImportFrom):
-        yield from _bad_imports(node, module)
-    if isinstance(node, ast.Attribute | ast.Name):
-        yield from _bad_name(_dotted(node, names), module)
-    if isinstance(node, ast.Call):
-        yield from _bad_call(node, _dotted(node.func, names), module)
+    match node:
+        case ast.Name() | ast.Attribute():
+            return _bad_name(_dotted(node, names), module)
+        case ast.Call():
+            return _bad_call(node, _dotted(node.func, names), module)
+    return _bad_imports(node, module)
 
 
 def _bad_imports(node, module):
