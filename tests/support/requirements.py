@@ -15,10 +15,13 @@ from zoneinfo import available_timezones
 
 import pytest
 
-from ipchain.node.broker.program import PREFERENCE_VARIABLE
+from ipchain.node.broker.program import PREFERENCE_VARIABLE, Make
 from tests.support.paths import ROOT
 
 STRICT = "IPCHAIN_REQUIRE_TOOLS"
+
+BROKERS = (pytest.param(Make.MOSQUITTO, marks=pytest.mark.slow), Make.NATS)
+"""The cases of a test for each broker. The fast tests need only what pip installs."""
 
 _ALIASES = {
     "chromium": ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"),  # the fastest first
