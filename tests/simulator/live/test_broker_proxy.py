@@ -7,12 +7,11 @@ import pytest
 from ipchain.consensus.raft.messages import PreVote
 from ipchain.node.broker.errors import BrokerProblem
 from ipchain.node.broker.probe import ProbeConnection
-from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
 from ipchain.node.wire.sealing import FrameSealer
 from ipchain.simulator.live.processes.broker_proxy import LOOPBACK, BrokerEndpoint, BrokerProxy, build_endpoint
 from tests.support.node.wire_harness import INSTANCE, WireHarness
-from tests.support.requirements import require
+from tests.support.requirements import BROKERS, require
 
 
 class Crossing:
@@ -28,7 +27,7 @@ class Crossing:
         self.went.append(("came", *what))
 
 
-@pytest.fixture(scope="module", params=Make)
+@pytest.fixture(scope="module", params=BROKERS)
 def broker(request, tmp_path_factory):
     require(request.param)
     with running_broker(tmp_path_factory.mktemp("broker"), "run", ("AU", "US"), make=request.param) as running:
