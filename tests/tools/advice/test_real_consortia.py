@@ -119,7 +119,7 @@ def test_a_change_below_the_limit_of_theory_is_found():
     """PBFT doubles its timeout for each primary that is down. Theory allows two of seven."""
     codes = ["EM", "IT", "PL", "PT", "LT", "LV", "EE"]
     filings = ", ".join(f"{code}: {700_000 - 100_000 * place}" for place, code in enumerate(codes))
-    text = f"filings: {{{filings}}}\nneeds: {{down: 1, wait_in_trouble: 3 s}}"
+    text = f"filings: {{{filings}}}\nneeds: {{down: 1, wait_in_trouble: 2 s}}"
 
     def changes(judge):
         pbft = CandidateDesign("pbft")

@@ -7,7 +7,7 @@ from tests.campaigns.shrinking import LEAST, shrunk
 
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(5)
-@pytest.mark.parametrize("mutant", ["R31", "m33", "H02", "m73"])
+@pytest.mark.parametrize("mutant", ["m33", "R31", "H02", "m73"])
 def test_a_planted_mistake_is_shown_by_little_more_than_it_needs(mutant):
     row = shrunk(mutant)
 
