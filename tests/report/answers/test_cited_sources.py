@@ -98,6 +98,6 @@ def count_marked_rules(seed):
 
 
 def test_in_drawn_stories_each_inferred_rule_is_marked_once_and_no_other_rule_is():
-    counts = sum(map(count_marked_rules, range(1, 5)), Counter())
+    counts = sum(map(count_marked_rules, range(1, 11)), Counter())
     assert counts["inferred"] >= 10
     assert counts["stated"] >= 10

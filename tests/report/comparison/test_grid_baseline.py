@@ -141,8 +141,8 @@ def test_of_equally_long_axes_the_first_is_compared():
 
 @pytest.mark.slow
 def test_an_option_without_a_counterpart_is_marked_as_not_tested(tmp_path):
-    gap = "compare: {seeds: 1, metrics: [messages_per_entry], exclude: [{network: 3ms, consensus: hub}]}\n"
-    (tmp_path / "gap.ipchain.yaml").write_text(SMALL.replace("2 s", "6 s") + gap + "load: {rate: 1/s}")
+    gap = "compare: {seeds: 1-2, metrics: [messages_per_entry], exclude: [{network: 3ms, consensus: hub}]}\n"
+    (tmp_path / "gap.ipchain.yaml").write_text(SMALL.replace("2 s", "6 s") + gap + "load: {rate: 2/s}")
     terminal = commands.ipchain("run", "gap.ipchain.yaml", "--jobs", "1", cwd=tmp_path).out
 
     assert "n/t" in next(line for line in terminal.splitlines() if line.startswith("  network.delay = 3 ms"))

@@ -29,6 +29,7 @@ def text_of(steps, expect=(), facts=None, offices=OFFICES, law=None):
         f"law: '{law or NEWEST_EDITION + ' ' + json.dumps(corrections)}'",
         "calendar: 2026-01-13",
         "duration: 100 s",
+        "consensus: hub",
         f"offices: {offices}",
         "parties:",
         *(f"  {party}: {{name: Firm {party.upper()}, home: DE}}" for party in "abcde"),
