@@ -184,10 +184,10 @@ def test_list_says_which_languages_have_no_reports(tmp_path):
 
 @pytest.mark.slow
 def test_init_makes_a_folder_whose_page_tells_only_commands_that_work(tmp_path):
-    said = ipchain("init", "demo", "--template", "healthy", cwd=tmp_path)
+    said = ipchain("init", "demo", "--template", "tour", cwd=tmp_path)
     assert said.code == 0, said
     demo = tmp_path / "demo"
-    assert sorted(path.name for path in demo.iterdir()) == ["README.md", "healthy.ipchain.yaml", "ipchain.schema.json"]
+    assert sorted(path.name for path in demo.iterdir()) == ["README.md", "ipchain.schema.json", "tour.ipchain.yaml"]
     told = [line.removeprefix("$ ") for line in (demo / "README.md").read_text().splitlines() if line.startswith("$ ")]
     assert len(told) == 6
     for line in told:

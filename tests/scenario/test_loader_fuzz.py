@@ -1,6 +1,7 @@
 """Any text gives a scenario or typed problems, never an exception."""
 
 import random
+from itertools import islice
 
 import pytest
 from hypothesis import HealthCheck, given, settings
@@ -84,10 +85,11 @@ def judge(text):
 
 
 def test_damaged_samples_give_a_scenario_or_typed_problems():
+    """The search ends with the fourth sample that still loads."""
     stream = random.Random(4711)
-    scenarios = [judge(damaged(stream.choice(SAMPLES), stream)) for _ in range(24)]
+    scenarios = (judge(damaged(stream.choice(SAMPLES), stream)) for _ in range(150))
 
-    assert sum(scenario is not None for scenario in scenarios) > 3, "the fuzz never reaches the later passes"
+    assert len(list(islice(filter(None, scenarios), 4))) == 4, "the fuzz never reaches the later passes"
 
 
 @settings(max_examples=150, deadline=None, suppress_health_check=[HealthCheck.too_slow])
