@@ -32,9 +32,9 @@ SMALL = "ipchain: 1\ntitle: Small\noffices: [EM, FR, DE]\nduration: 20 s\n"
 ENDLESS = SMALL.replace("20 s", "20 h") + "load: [{register: {kind: trade-mark}, rate: 1 / s}]\n"
 MAX_ZIP_BYTES = 21_000_000
 """Room for about ten further questions. `UNUSED` in build.py already leaves out what the page never loads."""
-BYTES_PER_QUESTION = 97_000
+BYTES_PER_QUESTION = 100_400
 """The mean that each question outside CI's sample adds to the zip."""
-QUICK_COMPRESSION_BYTES = 1_500_000
+QUICK_COMPRESSION_BYTES = 1_900_000
 """What the build of a sample adds to the zip by compressing less."""
 
 
