@@ -12,10 +12,10 @@ from ipchain.node.broker.probe import SLOW_US, probe
 from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
 from tests.support.node.broker_outsiders import OUTSIDERS
-from tests.support.requirements import require
+from tests.support.requirements import BROKERS, require
 
 
-@pytest.fixture(scope="module", params=Make)
+@pytest.fixture(scope="module", params=BROKERS)
 def network(request, tmp_path_factory):
     """A secured broker with its folder."""
     require(request.param)

@@ -17,12 +17,12 @@ from ipchain.node.broker.plan import BrokerPlan
 from ipchain.node.broker.probe import probe
 from ipchain.node.broker.program import PREFERENCE_VARIABLE, BrokerProgram, Make, find_program
 from ipchain.node.broker.server import RunningBroker, running_broker
-from tests.support.requirements import require
+from tests.support.requirements import BROKERS, require
 
 OFFICES = ("EM", "RU", "AU")
 
 
-@pytest.fixture(params=Make)
+@pytest.fixture(params=BROKERS)
 def make(request):
     require(request.param)
     return request.param
@@ -55,6 +55,7 @@ def test_a_killed_broker_comes_back_on_the_same_port(make, secured, tmp_path):
     assert not lets_in(broker)
 
 
+@pytest.mark.slow
 def test_mosquitto_comes_before_nats_where_both_are_installed(monkeypatch):
     require("mosquitto")
     monkeypatch.delenv(PREFERENCE_VARIABLE, raising=False)

@@ -9,15 +9,14 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from ipchain.node.broker.probe import HungUp, ProbeConnection
-from ipchain.node.broker.program import Make
 from ipchain.node.broker.server import running_broker
-from tests.support.requirements import require
+from tests.support.requirements import BROKERS, require
 
 OFFICES = ("EM", "RU", "AU")
 LARGEST_FRAME_BYTES = 262_144
 
 
-@pytest.fixture(scope="module", params=Make)
+@pytest.fixture(scope="module", params=BROKERS)
 def broker(request, tmp_path_factory):
     require(request.param)
     with running_broker(tmp_path_factory.mktemp("net"), "demo", OFFICES, secured=True, make=request.param) as broker:

@@ -30,7 +30,7 @@ from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.sealing import FrameSealer
 from ipchain.office.messages import Relay
 from tests.support.node.node_network import PATIENCE_S, until
-from tests.support.requirements import require
+from tests.support.requirements import BROKERS, require
 
 NETWORK = "line"
 OFFICES = ("AU", "EM", "RU")
@@ -80,7 +80,7 @@ class Notes:
         self.notes[reason] += 1
 
 
-@pytest.fixture(params=Make)
+@pytest.fixture(params=BROKERS)
 def broker(request, tmp_path):
     require(request.param)
     with running_broker(tmp_path, NETWORK, OFFICES, make=request.param) as running:
