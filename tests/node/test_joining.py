@@ -90,9 +90,10 @@ def test_a_network_grows_and_is_restored_from_one_backup(backed_up, tmp_path):
         card = growing.add("PT")
         assert "restart every office" in growing.run(f"node propose EM admit PT --card {card}", 1).stdout
         growing.restart_in_turn(["EM"])
-        with patch.object(network, "key_option", "--test-keys --record recordings"):
-            growing.start_candidate("PT")
+        growing.start_candidate("PT")
         check_candidate_is_refused(growing, card)
+        with patch.object(network, "key_option", "--test-keys --record recordings"):
+            growing.restart_in_turn(["PT"])
         growing.hold_vote("admit PT", ["EM"], f"--card {card}")
         growing.run_until_success("node import PT marks.csv")
         growing.run("node backup PT PT.db")
