@@ -26,9 +26,15 @@ def filed(played, runs, *, keep_trace=True):
     return write_run_folder(played, runs, MAKING, keep_trace=keep_trace).folder
 
 
+@pytest.fixture(scope="module")
+def run_folder(tmp_path_factory):
+    """The folder of the story, for the tests that only read it."""
+    return filed(result(), tmp_path_factory.mktemp("runs"))
+
+
 @pytest.mark.slow
-def test_a_run_leaves_these_files_and_no_others(tmp_path):
-    assert sorted(files(filed(result(), tmp_path))) == [
+def test_a_run_leaves_these_files_and_no_others(run_folder):
+    assert sorted(files(run_folder)) == [
         "data/dossier.json",
         "data/events.jsonl",
         "junit.xml",
@@ -53,27 +59,28 @@ def test_two_runs_leave_equal_bytes_in_every_file_but_one(tmp_path):
         assert first[name] == second[name], name
 
 
-@pytest.mark.broad
-def test_equal_bytes_also_come_from_other_processes_with_other_hash_seeds(tmp_path):
+@pytest.mark.slow
+def test_equal_bytes_also_come_from_a_process_with_another_hash_seed(run_folder, tmp_path):
     script = (
         "import sys; from pathlib import Path; from tests.support.report.results import *\n"
         "from ipchain.report.run_files import write_run_folder\n"
         "write_run_folder(result(), Path(sys.argv[1]), MAKING, keep_trace=True)"
     )
-    for seed in ("1", "2"):
-        environment = os.environ | {"PYTHONHASHSEED": seed}
-        subprocess.run([sys.executable, "-c", script, str(tmp_path / seed)], env=environment, timeout=60, check=True)
-    first, second = files(tmp_path / "1/story-7"), files(tmp_path / "2/story-7")
+    environment = os.environ | {"PYTHONHASHSEED": "1"}
+    subprocess.run([sys.executable, "-c", script, str(tmp_path / "other")], env=environment, timeout=60, check=True)
+
+    first, second = files(run_folder), files(tmp_path / "other/story-7")
+    assert first.keys() == second.keys()
     assert {name for name in first if first[name] != second[name]} <= {PROVENANCE}
 
 
 @pytest.mark.slow
-def test_no_file_but_the_provenance_names_this_machine_or_the_clock(tmp_path):
-    left = files(filed(result(), tmp_path))
+def test_no_file_but_the_provenance_names_this_machine_or_the_clock(run_folder):
+    left = files(run_folder)
     for name in left.keys() - {PROVENANCE}:
         # How long the run took on the wall is in the provenance only; the page's data has such times of messages.
         clock = "took_us" if name != "data/dossier.json" else "began_at"
-        for word in (str(tmp_path), "somewhere/", "2026-01-02T", clock):
+        for word in (str(run_folder.parent), "somewhere/", "2026-01-02T", clock):
             assert word.encode() not in left[name], (name, word)
 
 
@@ -84,8 +91,8 @@ def test_the_scenario_is_kept_byte_for_byte(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_provenance_lists_the_hash_of_every_other_file(tmp_path):
-    left = files(filed(result(), tmp_path))
+def test_the_provenance_lists_the_hash_of_every_other_file(run_folder):
+    left = files(run_folder)
     provenance = json.loads(left.pop(PROVENANCE))
     assert provenance["files_sha256"] == {name: hashlib.sha256(raw).hexdigest() for name, raw in left.items()}
     assert provenance["seed"] == 7
@@ -97,16 +104,16 @@ def test_the_provenance_lists_the_hash_of_every_other_file(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_events_are_the_trace(tmp_path):
-    lines = files(filed(result(), tmp_path))["data/events.jsonl"].splitlines()
+def test_the_events_are_the_trace(run_folder):
+    lines = files(run_folder)["data/events.jsonl"].splitlines()
     assert len(lines) == len(result().trace)
     first, last = json.loads(lines[0]), json.loads(lines[-1])
     assert first["event"] == "RunStarted"
     assert (last["event"], last["why"]) == ("RunEnded", "completed")
 
 
-def test_every_office_keeps_its_own_copy_which_can_be_checked_from_the_file_alone(tmp_path):
-    left = files(filed(result(), tmp_path))
+def test_every_office_keeps_its_own_copy_which_can_be_checked_from_the_file_alone(run_folder):
+    left = files(run_folder)
     copies = {name: raw.splitlines() for name, raw in left.items() if name.startswith("ledger/")}
     head, *blocks = [json.loads(line) for line in copies["ledger/AU.jsonl"]]
     assert head["schema"] == "ipchain.ledger/1"
@@ -124,8 +131,8 @@ def test_every_office_keeps_its_own_copy_which_can_be_checked_from_the_file_alon
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["data/dossier.json", "summary.json", "summary.md", "junit.xml", "ledger/AU.jsonl"])
-def test_prose_says_that_it_is_simulated(tmp_path, name):
-    assert b"Simulated, no legal effect." in files(filed(result(), tmp_path))[name]
+def test_prose_says_that_it_is_simulated(run_folder, name):
+    assert b"Simulated, no legal effect." in files(run_folder)[name]
 
 
 @pytest.mark.slow

@@ -14,13 +14,12 @@ import pytest
 
 import ipchain
 from ipchain.api.export import table
+from ipchain.api.result import reading_of
 from ipchain.register_files.reading import read_register
 from ipchain.register_files.records import Hints
 from ipchain.register_files.st96 import export_st96
 from ipchain.rights.office_law.law import build_office_law
 from ipchain.scenario.loader import parse
-from ipchain.simulator.facts.run_facts import RunFacts
-from ipchain.simulator.runner import run
 
 pytestmark = pytest.mark.slow
 
@@ -131,11 +130,11 @@ def read_saved_run(result, folder):
     return summary["final_rights"], {history["id"]: history for history in report["rights"]["lives"]}
 
 
-def read_st96(name):
+def read_st96(result):
     """Export the registers. Return by right and office what an import reads, and the document."""
-    scenario = ipchain.load(FOLDER / f"{name}.ipchain.yaml").value
-    day, extracts, names, _ = RunFacts(run(scenario)).law.registers
-    laws = {office.code: build_office_law(office.legal) for office in scenario.offices}
+    _, facts = reading_of(result)
+    day, extracts, names, _ = facts.law.registers
+    laws = {office.code: build_office_law(office.legal) for office in facts.scenario.offices}
     records = {}
     for file in export_st96(extracts, day, names).files:
         office = file.name[:2]
@@ -159,7 +158,7 @@ def test_all_outputs_give_the_right_result(name, tmp_path):
     assert result.request_counts.refused == 0
 
     closing_table, histories = read_saved_run(result, tmp_path)
-    exports = read_st96(name)
+    exports = read_st96(result)
     rows = [{key: str(value or "") for key, value in row.items()} for row in table(result, "rights")]
     assert {(row["right"], row["office"]) for row in rows} == exports.keys() != set()
     for row in rows:

@@ -9,6 +9,7 @@ import pytest
 
 import ipchain
 from ipchain.api.export import table
+from ipchain.api.result import reading_of
 from ipchain.cli.app import main
 from ipchain.register_files.reading import read_register
 from ipchain.register_files.records import Hints
@@ -46,9 +47,9 @@ def run_and_export(tmp_path):
             f"ipchain: 1\noffices: [{offices}]\nconsensus: raft\nparties: [Alder, Birch]\n{settings}\nsteps:\n{lines}"
         )
         result = ipchain.run(path)
-        scenario = ipchain.load(path).value
-        day, extracts, names, _ = RunFacts(run(scenario)).law.registers
-        profiles = {office.code: office.legal for office in scenario.offices}
+        _, facts = reading_of(result)
+        day, extracts, names, _ = facts.law.registers
+        profiles = {office.code: office.legal for office in facts.scenario.offices}
         laws = {office: build_office_law(profile) for office, profile in profiles.items()}
         files = export_st96(extracts, day, names).files
         # ST.96 marks a priority as partial without its classes, so the import refuses such a record.
@@ -265,6 +266,7 @@ def list_unrecorded(exports):
     return sorted({row["office"] for row in table(exports.result, "rights") if row["unrecorded"]})
 
 
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize("registers", ["one-title", "cross-checked", "separate"])
 @pytest.mark.parametrize(
     ("kind", "scope"),

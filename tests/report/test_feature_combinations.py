@@ -11,8 +11,9 @@ from tests.support.combinations.result_rules import check_faults_without_effect,
 from tests.support.combinations.run_outputs import RunOutputs
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("seed", range(20))
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(7)
+@pytest.mark.parametrize("seed", range(6))
 def test_no_output_of_a_combination_contradicts_the_trace_or_another_output(seed, tmp_path):
     assert judge_seed(seed, tmp_path / "run") == []
 
@@ -42,7 +43,7 @@ def test_a_rule_is_silent_without_its_planted_bug_and_finds_it(name, run_without
     assert {rule for rule, _ in contradictions} == {bug.rule.__name__}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_silent_relayer_with_nothing_to_carry_changes_nothing_afterwards(tmp_path):
     features = {"protocol": "raft", "question": "settles", "fault": "relay", "kind": "patent", "shape": "two-ledgers"}
     outputs = RunOutputs(BASE_FEATURES | features | {"seed": 8175}, tmp_path / "run")

@@ -6,6 +6,7 @@ import ipchain
 from ipchain.foundation.names import SECOND
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
+from tests.support.report.shipped_runs import read_shipped_facts
 from tests.support.report.tiles import read_tiles
 from tests.support.wording.sentences import wording
 
@@ -79,7 +80,7 @@ def test_a_load_has_the_committed_beside_the_offered_load():
     assert tiles["committed_load"].endswith("/s committed, of 0.267/s offered")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_ledger_that_only_refused_says_why_it_has_no_latency():
     tiles = read_tiles(RunFacts(run("five-in-a-row")))
     assert tiles["south requests"] == "0 of 1 committed, 1 refused"
@@ -118,7 +119,7 @@ def test_motions_are_counted_and_a_changed_constitution_is_marked():
 
 @pytest.mark.slow
 def test_an_unanswered_act_is_counted_beside_the_share_that_ignores_it():
-    tiles = read_tiles(RunFacts(run("stolen-signers")))
+    tiles = read_tiles(read_shipped_facts("stolen-signers"))
     assert join(tiles, "recognised", "unanswered") == "100 % acts recognised, of 1 answered; 1 act unanswered"
 
 

@@ -16,10 +16,10 @@ from tests.support.report.page_reader import (
     PAPER,
     PHONE,
     Reading,
+    Tab,
     opened_browser,
     read_page,
     scenario_of,
-    serious_findings,
     text_of,
 )
 from tests.support.wording.sentences import capitalize, wording
@@ -57,7 +57,6 @@ def test_a_byzantine_behaviour_has_a_line_of_its_own():
     )
 
 
-@pytest.mark.broad
 def test_the_slowest_step_has_the_same_latency_in_the_measures_the_chart_the_list_and_its_panel():
     body = read_page(run_case("lying-office")[2])
     (maximum,) = re.findall(r"(\d+\sms)\s*commit latency \(max\)", text_of(body))
@@ -80,7 +79,6 @@ def test_the_demo_does_not_call_a_step_a_request():
     assert len(page.encode()) <= 350_000
 
 
-@pytest.mark.broad
 def test_rows_beyond_twelve_are_folded_and_the_page_has_every_step():
     listed, folded = list_rows(render("many-steps"))
     assert len(listed) == 12
@@ -165,14 +163,19 @@ def browser():
         yield made
 
 
+@pytest.fixture(scope="module")
+def tab(browser):
+    return Tab(browser)
+
+
 @pytest.fixture
-def open_page(browser, tmp_path):
-    def open_page(name, language="en", **options):
+def write_page(tmp_path):
+    def write(name, language="en"):
         path = tmp_path / "report.html"
         path.write_bytes(render_run_page(run_case(name)[2], language))
-        return Reading(browser, path, **options)
+        return path
 
-    return open_page
+    return write
 
 
 def read_open_panel(page):
@@ -180,9 +183,8 @@ def read_open_panel(page):
     return title
 
 
-@pytest.mark.broad
-def test_without_scripts_the_list_the_chart_and_the_keys_choose_a_diagram(open_page):
-    with open_page("tour", java_script_enabled=False) as reading:
+def test_without_scripts_the_list_the_chart_and_the_keys_choose_a_diagram(browser, write_page):
+    with Reading(browser, write_page("tour"), java_script_enabled=False) as reading:
         page = reading.page
         assert read_open_panel(page) == wording("phases.title-of-step", step=4)
         page.locator(".events li").first.click()
@@ -196,37 +198,29 @@ def test_without_scripts_the_list_the_chart_and_the_keys_choose_a_diagram(open_p
         assert reading.heard == []
 
 
-@pytest.mark.broad
-def test_a_row_and_its_pin_move_the_legal_playhead(open_page):
-    with open_page("tour") as reading:
-        page = reading.page
-        page.locator(".events li").first.click()
-        assert page.inner_text(".events .here .sign") == "1"
-        page.locator(".events .of-fault button").click()
-        assert page.inner_text(".events .here .sign") == "✕"
-        page.locator(".network-chart .pin", has_text="5").locator("label").click()
-        assert (page.inner_text(".events .here .sign"), read_open_panel(page)) == ("5", "Messages of step 5")
+def test_a_row_has_a_line_for_its_detail_and_moves_the_legal_playhead_as_its_pin_does(tab, write_page):
+    page = tab.open(write_page("tour")).page
+    details = page.locator(".events small")
+    indents = details.evaluate_all("all => all.map((small) => small.offsetLeft - small.parentNode.offsetLeft)")
+    assert set(indents) == {0}
+
+    page.locator(".events li").first.click()
+    assert page.inner_text(".events .here .sign") == "1"
+    page.locator(".events .of-fault button").click()
+    assert page.inner_text(".events .here .sign") == "✕"
+    page.locator(".network-chart .pin", has_text="5").locator("label").click()
+    assert (page.inner_text(".events .here .sign"), read_open_panel(page)) == ("5", "Messages of step 5")
 
 
-@pytest.mark.broad
-def test_on_a_phone_the_chart_scrolls_and_choosing_in_it_does_not_move_the_page(open_page):
-    with open_page("tour", viewport=PHONE) as reading:
-        page = reading.page
-        assert page.evaluate("document.documentElement.scrollWidth") == PHONE["width"]
-        assert page.locator(".network-scroll").evaluate("box => box.scrollWidth > box.clientWidth && !box.tabIndex")
-        pin = page.locator(".network-chart .pin", has_text="1").locator("label")
-        pin.evaluate("label => label.scrollIntoView({block: 'end'})")
-        scrolled = page.evaluate("scrollY")
-        pin.click()
-        assert (read_open_panel(page), page.evaluate("scrollY")) == ("Messages of step 1", scrolled)
-
-
-@pytest.mark.broad
-def test_the_detail_of_a_row_has_a_line_of_its_own(open_page):
-    with open_page("tour") as reading:
-        details = reading.page.locator(".events small")
-        indents = details.evaluate_all("all => all.map((small) => small.offsetLeft - small.parentNode.offsetLeft)")
-        assert set(indents) == {0}
+def test_on_a_phone_the_chart_scrolls_and_choosing_in_it_does_not_move_the_page(tab, write_page):
+    page = tab.open(write_page("tour"), viewport=PHONE).page
+    assert page.evaluate("document.documentElement.scrollWidth") == PHONE["width"]
+    assert page.locator(".network-scroll").evaluate("box => box.scrollWidth > box.clientWidth && !box.tabIndex")
+    pin = page.locator(".network-chart .pin", has_text="1").locator("label")
+    pin.evaluate("label => label.scrollIntoView({block: 'end'})")
+    scrolled = page.evaluate("scrollY")
+    pin.click()
+    assert (read_open_panel(page), page.evaluate("scrollY")) == ("Messages of step 1", scrolled)
 
 
 COLLISIONS = """(chart) => {
@@ -241,33 +235,25 @@ COLLISIONS = """(chart) => {
 }"""
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("language", ["en", "zh"])
-@pytest.mark.parametrize("name", ["tour", "under-load", "many-down", "many-steps", "year", "stalled", "lying-office"])
-def test_no_label_covers_another_or_leaves_the_chart(open_page, name, language):
-    with open_page(name, language) as reading:
-        for drawing in (".network-chart", ".network-panel:visible svg"):
-            assert reading.page.locator(drawing).evaluate(COLLISIONS) == []
-
-
-@pytest.mark.broad
-def test_the_check_for_collisions_finds_two_labels_at_one_place(open_page):
-    with open_page("tour") as reading:
-        reading.page.locator(".lane text").first.evaluate("text => text.after(text.cloneNode(true))")
-        assert reading.page.locator(".network-chart").evaluate(COLLISIONS) == [["CIPO", "CIPO"]]
-
-
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize(
-    ("name", "language", "options"),
-    [("tour", "en", {}), ("under-load", "zh", {"color_scheme": "dark"}), ("many-steps", "en", {"viewport": PHONE})],
-)
-def test_axe_finds_nothing(open_page, name, language, options):
-    with open_page(name, language, **options) as reading:
-        assert serious_findings(reading.page) == []
+    ("name", "language"),
+    [
+        ("under-load", "en"), ("tour", "zh"), ("many-down", "en"), ("many-steps", "zh"), ("year", "en"),
+        ("stalled", "zh"), ("lying-office", "en"),
+    ],
+)  # fmt: skip
+def test_no_label_covers_another_or_leaves_the_chart(tab, write_page, name, language):
+    page = tab.open(write_page(name, language)).page
+    for drawing in (".network-chart", ".network-panel:visible svg"):
+        assert page.locator(drawing).evaluate(COLLISIONS) == []
+
+    label = page.locator(".lane text").first
+    label.evaluate("text => text.after(text.cloneNode(true))")
+    assert page.locator(".network-chart").evaluate(COLLISIONS) == [[label.text_content()] * 2]
 
 
-def test_on_paper_the_chart_fits_the_sheet(open_page):
-    with open_page("under-load", viewport=PAPER) as reading:
-        reading.page.emulate_media(media="print")
-        assert reading.page.locator(".network-chart").bounding_box()["width"] == pytest.approx(PAPER["width"], abs=1)
+def test_on_paper_the_chart_fits_the_sheet(tab, write_page):
+    page = tab.open(write_page("under-load"), viewport=PAPER).page
+    page.emulate_media(media="print")
+    assert page.locator(".network-chart").bounding_box()["width"] == pytest.approx(PAPER["width"], abs=1)

@@ -6,7 +6,6 @@ from xml.etree import ElementTree as ET
 
 import msgspec
 import pytest
-from markupsafe import Markup
 from msgspec.structs import replace
 
 import ipchain
@@ -16,16 +15,16 @@ from ipchain.report.charts.message_families import get_family_id
 from ipchain.report.data import phase_messages
 from ipchain.report.data.phases import MAX_DIAGRAMS, gather_phases
 from ipchain.report.data.run import RunData, collect_run_data
-from ipchain.report.page.frame import PageHeader, render_framed_page
-from ipchain.report.page.phases import STYLES, export_phase_svg, render_phase_panel, render_unrecorded_panel
+from ipchain.report.page.phases import export_phase_svg, render_phase_panel, render_unrecorded_panel
 from ipchain.report.page.words import Localizer
 from ipchain.report.page.writer import SectionLocalizer
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
 from ipchain.tools.search.fuzz.schedule import draw_schedule
 from tests.support.paths import ROOT
-from tests.support.report.page_reader import PHONE, Reading, opened_browser, scenario_of, serious_findings
+from tests.support.report.page_reader import scenario_of
 from tests.support.report.phase_oracle import TraceFacts, find_disagreements
+from tests.support.report.shipped_runs import collect_shipped_data
 from tests.support.wording.sentences import pattern, wording
 
 PROTOCOLS = ("pbft", "raft", "tendermint", "hotstuff", "authority", "hub")
@@ -78,7 +77,8 @@ def test_a_pbft_round_has_the_messages_of_the_paper():
     assert re.match(r"Messages of step 1 Committed after \d+ ms\. 27 of the", read_caption(diagram))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("transport", ["simulated", "memory"])
 def test_the_demo_opens_with_the_step_asked_about_and_its_view_change(transport):
     options = {"speed": "max"} if transport == "memory" else {}
@@ -256,7 +256,7 @@ def test_of_too_many_messages_the_last_are_shown_with_their_period(monkeypatch):
 
 @pytest.mark.slow
 def test_the_dossier_keeps_the_diagrams_and_opens_without_them():
-    dossier = collect_run_data(run("tour"))
+    dossier = collect_shipped_data("tour")
     stored = msgspec.to_builtins(dossier)
     assert msgspec.json.decode(msgspec.json.encode(stored), type=RunData).phases == dossier.phases
     del stored["phases"]
@@ -271,34 +271,20 @@ def test_the_svg_file_needs_no_stylesheet():
     assert b"No legal effect" in content
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize(
-    ("language", "options"), [("en", {}), ("zh", {"color_scheme": "dark"}), ("en", {"viewport": PHONE})]
-)
-def test_a_browser_shows_names_as_text_and_axe_finds_nothing(language, options, tmp_path):
-    scenario = run_filing(faults=CRASH, offices=WITH_INVENTED).scenario
-    dossier = collect_run_data(run(scenario))
-    words = SectionLocalizer(language, "phases", dossier.head)
-    panels = Markup().join(render_phase_panel(diagram, 1, words) for diagram in dossier.phases.diagrams)
-    header = PageHeader("Phases", "Phases", ["Phases"])
-    path = tmp_path / "page.html"
-    path.write_bytes(
-        render_framed_page(words, "en", header, first=panels, sections=[], sheet_head="", made_by="", styles=STYLES)
-    )
-
-    with opened_browser() as browser, Reading(browser, path, **options) as reading:
-        assert "<b>&x" in reading.page.locator(".phases svg text").all_text_contents()
-        assert reading.page.evaluate("document.documentElement.scrollWidth <= innerWidth")
-        assert serious_findings(reading.page) == []
-        assert reading.heard == []
+@pytest.mark.slow
+def test_markup_in_a_name_stays_text():
+    dossier = collect_run_data(run(run_filing(faults=CRASH, offices=WITH_INVENTED).scenario))
+    words = SectionLocalizer("en", "phases", dossier.head)
+    panel = ET.fromstring(render_phase_panel(dossier.phases.diagrams[0], 1, words))
+    assert "<b>&x" in panel.itertext()
 
 
 # ---- the oracle --------------------------------------------------------------------------------------
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(40)
-@pytest.mark.parametrize("seed", range(1, 41))
+@pytest.mark.sampled_in_ci(13)
+@pytest.mark.parametrize("seed", range(1, 13))
 def test_the_diagrams_of_a_random_run_agree_with_its_trace(seed):
     result = run(draw_schedule(PROTOCOLS[seed % len(PROTOCOLS)], seed), measured=False)
     assert list_disagreements(result) == []

@@ -11,7 +11,6 @@ from math import dist
 import pytest
 from msgspec.structs import replace
 
-import ipchain
 from ipchain.api.result import reading_of
 from ipchain.report.charts import office_map
 from ipchain.report.charts.time_line import TimelineAxis
@@ -32,6 +31,7 @@ from ipchain.simulator.runner import run
 from tests.support.report.byzantine_story import LIE
 from tests.support.report.page_reader import dossier, scenario_of, section_of, text_of
 from tests.support.report.results import MAKING
+from tests.support.report.shipped_runs import collect_shipped_data, run_shipped
 from tests.support.wording.sentences import wording
 
 HEAD = "ipchain: 1\ntitle: A picture\nparties:\n  aurora: {name: Aurora, home: EM}\n"
@@ -39,7 +39,9 @@ HEAD = "ipchain: 1\ntitle: A picture\nparties:\n  aurora: {name: Aurora, home: E
 
 @cache
 def played(text, *overrides):
-    return collect_run_data(run(scenario_of(text) if "\n" in text else load(text, overrides=overrides)))
+    if "\n" in text:
+        return collect_run_data(run(scenario_of(text)))
+    return collect_run_data(run(load(text, overrides=overrides))) if overrides else collect_shipped_data(text)
 
 
 def view(data, language="en"):
@@ -80,9 +82,10 @@ def test_it_opens_where_the_registers_differ_and_a_request_waits():
     assert set(shown.frames[-1].link_classes) == {"up"}
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_leader_of_every_scene_is_the_one_that_the_leaders_chart_has():
-    data = played("leader-crash")
+    crash = "faults: [{at: 5 s, for: 8 s, crash: leader}]\n"
+    data = played(f"{HEAD}offices: [EM, RU, AU]\nconsensus: raft\nduration: 20 s\n{crash}")
     for scene in data.picture.scenes:
         at = scene.when[1] - (scene.kind == "end")
         assert [one.office for one in data.leaders.periods if one.since_us <= at < one.until_us] == scene.leader.split()
@@ -91,7 +94,7 @@ def test_the_leader_of_every_scene_is_the_one_that_the_leaders_chart_has():
     assert kinds.index("fault") < kinds.index("leader")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_run_whose_calendar_jumps_is_drawn_on_the_calendar():
     data = played("licence-record-matrix")
     shown, scenes = view(data), data.picture.scenes
@@ -104,17 +107,28 @@ def test_a_run_whose_calendar_jumps_is_drawn_on_the_calendar():
     assert len(with_style(shown, shown.opening, "off")) == 6
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_an_unverified_rule_is_marked_in_the_answer_at_the_bar_and_in_the_cell_that_it_decides(language):
     facts = {"US": {"licence.effect": ["declaratory", "General knowledge", "2026-11-23", "unverified", ""]}}
-    data = played("licence-record-matrix", f"law='{json.dumps(facts)}'")
+    story = f"""\
+  rival: {{name: Rival, home: EM}}
+offices: [EM, GB, US]
+law: '{json.dumps(facts)}'
+steps:
+  - register: {{right: nova, kind: trade-mark, at_office: EM, owner: aurora}}
+  - extend: {{right: nova, at_office: EM, to: [GB, US]}}
+  - jump: 2 years
+  - {{id: licence, license: {{right: nova, at_office: EM, from: aurora, to: rival, territory: [EM, GB, US]}}}}
+ask: {{legal_effect: licence}}
+"""
+    data = played(HEAD + story)
     text = render_run_page(data, language).decode()
     assert 'class="doubt"' in text.partition('class="answer headline')[2].partition("</ul>")[0]
     assert [row.name for row in view(data).bars.rows if row.is_unverified] == ["USPTO"]
     table = text.partition('id="legal-act-1-caption"')[2].partition("</table>")[0]
     cells = re.findall(r'<th scope="row">[^<]*\b([A-Z]{2})\W</th><td[^>]*>(.*?)</td>', table)
-    assert (len(cells), [office for office, cell in cells if 'class="doubt"' in cell]) == (11, ["US"])
+    assert (len(cells), [office for office, cell in cells if 'class="doubt"' in cell]) == (3, ["US"])
 
 
 @pytest.mark.slow
@@ -130,7 +144,7 @@ def test_a_refusal_by_an_unverified_rule_is_marked_in_the_scene_the_story_and_th
         assert re.search(r'refused[^<]*(</span>)? <span class="doubt">', body), section
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the_alarm():
     data = played(LIE)
     shown = view(data)
@@ -195,7 +209,7 @@ def test_one_office_has_a_map_only_with_a_fault(faults, has_map):
     assert (shown.layout is not None, len(shown.bars.rows), shown.links) == (has_map, 1, ())
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_of_many_steps_the_refused_one_and_the_end_keep_their_scenes():
     filing = "  - {{at: {0} ms, register: {{right: r{0}, kind: trade-mark, at_office: EM, owner: aurora}}}}\n"
     steps = "".join(filing.format(3000 + 10 * number) for number in range(300))
@@ -264,7 +278,8 @@ def test_two_close_days_are_drawn_wider_than_half_a_year():
 # ---- the question chooses the subject
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("overrides", "day", "reaches"), [((), "16 Jul 2026", False), (("dated_by=receipt",), "15 Jan 2026", True)]
 )
@@ -314,7 +329,7 @@ def test_a_question_about_a_later_day_draws_term_grace_and_end():
     assert row.answer == wording("picture.is-no")
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_copy_that_is_cut_off_shows_the_end_of_a_right_only_when_it_has_the_entry():
     tracks = played("customs-asks").picture.subjects[0].tracks
     assert tracks["CH"][-1].code == tracks["DE"][-1].code == "surrendered"
@@ -346,9 +361,9 @@ def test_a_question_about_no_right_shows_where_requests_wait():
     assert all(row.answer and "stop" in styles(row) for row in view(data).bars.rows)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_offices_of_one_ledger_share_a_bar_and_a_title_that_moves_has_its_own():
-    result = ipchain.run("stolen-signers")
+    result = run_shipped("stolen-signers")
     summary, facts = reading_of(result)
     data = collect_ledgers_data(facts, summary, "en")
     shown = picture.build_drawing(
@@ -363,7 +378,7 @@ def test_the_offices_of_one_ledger_share_a_bar_and_a_title_that_moves_has_its_ow
 
 @pytest.mark.slow
 def test_the_picture_alone_is_that_of_the_report_without_its_land():
-    result = ipchain.run("stolen-key")
+    result = run_shipped("stolen-key")
     for language, alone in render_standalone_picture(*reading_of(result)).items():
         assert alone.partition("</section>")[0].strip() in result.report(language).html
         assert len(alone) < 12_000
@@ -374,7 +389,7 @@ def test_the_picture_alone_is_that_of_the_report_without_its_land():
 # ---- the story as rows
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_first_sheet_shows_the_rows_that_concern_the_question_and_folds_the_others():
     sheet = played("priority-race").first_sheet
     shown = [row.id for row in sheet.rows]

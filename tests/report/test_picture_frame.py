@@ -7,7 +7,7 @@ from ipchain.api.result import reading_of
 from ipchain.report.page.alone import render_picture_frame, render_standalone_picture
 from tests.support.report.page_reader import Reading, opened_browser
 
-pytestmark = pytest.mark.broad
+pytestmark = pytest.mark.slow
 
 HOST = """<!doctype html><iframe sandbox="allow-scripts" src="picture.html" width="690" height="700"></iframe>
 <script>const told = {}; onmessage = ({data}) => Object.assign(told, data);</script>"""

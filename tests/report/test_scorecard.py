@@ -8,18 +8,18 @@ from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.names import SECOND
 from ipchain.report.data.governance import gather_governance
 from ipchain.report.data.power import gather_power
-from ipchain.report.data.run import collect_run_data
 from ipchain.report.data.scorecard import IndicatorValue, ScorecardInputs, gather_scorecard
 from ipchain.scenario.loader import load
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
 from tests.support.report.page_reader import section_of, tables_of
+from tests.support.report.shipped_runs import collect_shipped_data, read_shipped_facts
 
 
 @pytest.fixture(scope="module")
 def result():
-    return run("cable-cut")
+    return read_shipped_facts("cable-cut").result
 
 
 def seen(result, **more):
@@ -81,10 +81,10 @@ def test_the_figures_of_interoperability_are_taken_as_they_are(result):
     assert found["time-limits", ""].rating == "not-met"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_the_page_has_every_indicator_once_in_every_language(result, language):
-    dossier = collect_run_data(result)
+def test_the_page_has_every_indicator_once_in_every_language(language):
+    dossier = collect_shipped_data("cable-cut")
     names = [
         row[0] for table in tables_of(section_of(dossier, "scorecard", language, "researcher")) for row in table.rows
     ]

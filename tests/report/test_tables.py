@@ -59,7 +59,7 @@ def test_a_negative_number_is_a_number():
     assert encode_table(table, "csv") == b"count\r\n-7\r\n"
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_parquet_carries_the_values_their_kinds_and_what_a_row_stands_for():
     parquet = pytest.importorskip("pyarrow.parquet")
     table = parquet.read_table(io.BytesIO(encode_table(TABLE, "parquet")))

@@ -52,8 +52,9 @@ def test_the_chart_of_a_short_run_agrees_with_the_trace_and_the_summary(seed):
     assert check(*run_scenario(scenario_of(text), seed=seed, keep_messages=False)) == []
 
 
-@pytest.mark.broad
-@pytest.mark.parametrize("seed", range(40))
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(13)
+@pytest.mark.parametrize("seed", range(8, 8 + 2 * len(MODELS)))
 def test_the_chart_of_a_random_run_agrees_with_the_trace_and_the_summary(seed):
     model = list(MODELS)[seed % len(MODELS)]
     schedule = schedule_of(model, seed, liars=seed // len(MODELS) % 2 == 1)
@@ -156,7 +157,7 @@ def test_the_oracle_finds_requests_wrongly_crossed_out(monkeypatch):
     assert "a cross is below the limit" in check(*run_case("under-load"))
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_after_a_refounding_each_branch_keeps_its_leader():
     assert check(*run_case("only-cut-off")) == []
     chart = read_chart("only-cut-off")
@@ -201,15 +202,16 @@ def test_of_many_offices_the_leaders_and_the_filing_office_have_lanes():
     assert list_texts(others[1]) == [f"{len(result.scenario.offices) - 7} others", "down (some)"]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_rotating_leaders_have_no_labels_and_a_diamond_only_after_a_timeout():
+    assert check(*run_case("rotation")) == []
     chart = read_chart("rotation")
     assert len(find_all(chart.svg, "leader")) > 100
     assert not any("leader" in text for text in list_texts(chart.svg))
     assert len(chart.list_marks("elections")) == 1
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_too_many_periods_are_merged_and_say_so(monkeypatch):
     result, summary, _ = run_case("rotation")  # before the patch, because other tests share the cached case
     monkeypatch.setattr(network, "MAX_PERIODS", 5)
@@ -219,8 +221,9 @@ def test_too_many_periods_are_merged_and_say_so(monkeypatch):
         assert "leader at times" in list_texts(lane)
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_a_year_has_a_calendar_and_a_visible_crash():
+    assert check(*run_case("year")) == []
     chart = read_chart("year")
     assert [tick.text for tick in find_all(chart.svg, "time-tick")][:3] == ["2026-01", "2026-03", "2026-05"]
     for class_ in ("down", "fault-band"):

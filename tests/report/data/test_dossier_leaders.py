@@ -15,7 +15,7 @@ def measured(played, name):
     return next(one for one in played.measurements if one.name == name)
 
 
-@pytest.mark.parametrize("name", ["split", "crash", "empty", "many"])
+@pytest.mark.parametrize("name", ["split", "crash", "empty", pytest.param("many", marks=pytest.mark.slow)])
 def test_reigns_and_vacancies_fill_the_run(name):
     leaders = gather_leaders(RunFacts(result(name)))
     spans = sorted([(led.since_us, led.until_us) for led in leaders.periods] + list(leaders.vacancies))
@@ -25,7 +25,7 @@ def test_reigns_and_vacancies_fill_the_run(name):
     assert sum(leaders.led_us) + leaders.vacant_us == leaders.ended_us
 
 
-@pytest.mark.parametrize("name", ["split", "crash", "many"])
+@pytest.mark.parametrize("name", ["split", "crash", pytest.param("many", marks=pytest.mark.slow)])
 def test_figures_are_those_of_the_metrics(name):
     played = result(name)
     leaders = gather_leaders(RunFacts(played))
@@ -53,6 +53,7 @@ def test_rounds_are_the_highest_so_far():
     assert rounds.values[-1] == max(round_ for _, round_ in seen)
 
 
+@pytest.mark.slow
 def test_a_round_is_a_term_in_raft_and_a_view_in_pbft():
     assert gather_leaders(RunFacts(result("split"))).round_word == "term"
     assert gather_leaders(RunFacts(result("many"))).round_word == "view"

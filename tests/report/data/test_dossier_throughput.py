@@ -22,7 +22,7 @@ def by_hand(played):
     return [(moment, *decided.get(key, (None, ""))) for key, moment in due.items()]
 
 
-@pytest.mark.parametrize("name", ["split", "crash", "many", "empty"])
+@pytest.mark.parametrize("name", ["split", "crash", pytest.param("many", marks=pytest.mark.slow), "empty"])
 def test_counts_are_those_made_by_hand(name):
     played = result(name)
     flow, requests = gather_throughput(RunFacts(played)), by_hand(played)

@@ -33,6 +33,18 @@ steps:
   - {{id: sale, at: 12 s, assign: {{right: mark, at_office: EM, from: ann, to: bob}}}}
   - {step}
 """
+TWO_LEDGERS = """\
+ipchain: 1
+title: A filing crosses a link
+duration: 12 s
+offices: [EM, GB, RU]
+parties: [Ann]
+ledgers: {west: {offices: [EM, GB]}, east: {offices: [RU]}}
+links: [{between: [west, east]}]
+steps:
+  - register: {right: nova, kind: trade-mark, at_office: EM, owner: Ann}
+  - extend: {right: nova, at_office: EM, to: [RU]}
+"""
 QUERY = "{id: look, at: 4 s, query: {right: mark, at_office: JP}}"
 CRASH = "{at: 5 s, for: 4 s, crash: leader}"
 
@@ -183,28 +195,28 @@ def test_an_office_has_no_key_until_it_is_replaced(tmp_path, signatures, event):
         assert has_signed(after, result, "sale")
 
 
-@pytest.mark.broad
-def test_a_new_consensus_key_is_the_one_whose_votes_are_counted():
-    history = History()
-    result = run("new-voting-key", signatures="ed25519", observer=history, measured=False)
+@pytest.mark.slow
+def test_a_new_consensus_key_is_the_one_whose_votes_are_counted(tmp_path):
+    rotation = "{id: new-key, at: 6 s, rotate-key: {at_office: EM, role: consensus}}"
+    result, history = watch(tmp_path, "tendermint", fault="", step=rotation, signatures="ed25519")
     counted = {office: key for _, event in result.trace.only(VotesCounted) for office, key in event.keys if key}
-    status = history.at()
+    before, after = history.at(5), history.at()
 
-    assert not history.at(29).has_changed_consensus_key
-    assert status.has_changed_consensus_key
-    for code in ("QM", "QN"):
-        assert status.offices[code].keys[KeyRole.CONSENSUS].hex() == counted[code]
-        assert status.offices[code].keys[KeyRole.EVENT] == history.at(0).offices[code].keys[KeyRole.EVENT]
+    assert not before.has_changed_consensus_key
+    assert after.has_changed_consensus_key
+    assert after.offices["EM"].keys[KeyRole.CONSENSUS].hex() == counted["EM"]
+    assert after.offices["EM"].keys[KeyRole.EVENT] == before.offices["EM"].keys[KeyRole.EVENT]
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_each_of_several_ledgers_is_followed_by_itself():
     history = History()
-    result = run("two-registers", transport="memory", speed="max", observer=history, measured=False)
+    result = run(ipchain.load(TWO_LEDGERS).value, transport="memory", speed="max", observer=history, measured=False)
 
     assert len(result.parts) > 1
     for ledger, part in result.parts.items():
         assert heads(history.at(ledger=ledger)) == final_heads(part)
+        assert all(height > 0 for height, _ in final_heads(part).values())
         assert waiting(history.at(ledger=ledger)) == {}
 
 

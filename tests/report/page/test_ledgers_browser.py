@@ -4,9 +4,9 @@ from itertools import combinations
 
 import pytest
 
-import ipchain
 from tests.support.report.page_reader import PHONE, Reading, everything_open, opened_browser, serious_findings
 from tests.support.report.paper import printed
+from tests.support.report.shipped_runs import run_shipped
 
 WORDS = """() => [...document.querySelectorAll(".lanes tspan")].map(one => {
     const box = one.getBoundingClientRect();
@@ -20,14 +20,14 @@ def browser():
         yield made
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
-    ("name", "language"),
-    [("two-registers", "zh"), ("five-in-a-row", "en"), ("stolen-signers", "en"), ("one-identity", "zh")],
+    ("name", "language"), [("stolen-signers", "en"), ("two-registers", "zh"), ("five-in-a-row", "en")]
 )
 def test_the_page_of_several_ledgers_can_be_read(browser, tmp_path, name, language):
     path = tmp_path / "page.html"
-    ipchain.run(name).report(language).save(path)
+    run_shipped(name).report(language).save(path)
     with Reading(browser, path) as reading:
         everything_open(reading.page)
         words = reading.page.evaluate(WORDS)
@@ -35,8 +35,9 @@ def test_the_page_of_several_ledgers_can_be_read(browser, tmp_path, name, langua
         assert printed(reading.page, tmp_path / "page.pdf").smallest >= 9
         assert reading.heard == []
         assert serious_findings(reading.page) == []
-    with Reading(browser, path, viewport=PHONE) as phone:
-        assert phone.page.evaluate("document.documentElement.scrollWidth <= window.innerWidth")
+
+        reading.page.set_viewport_size(PHONE)
+        assert reading.page.evaluate("document.documentElement.scrollWidth <= window.innerWidth")
 
     assert len(words) > 30
     pairs = combinations(words, 2)

@@ -10,7 +10,7 @@ from tests.support.node.node_network import open_network
 from tests.support.report.page_reader import opened_browser
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_the_page_and_its_search_follow_the_ledger_and_say_who_does_not_respond(tmp_path):
     from axe_playwright_python.sync_playwright import Axe
 

@@ -2,15 +2,14 @@
 
 import csv
 import re
-from contextlib import contextmanager
-from functools import cache
+from functools import cache, lru_cache
 from types import SimpleNamespace
 
 import pytest
 
 import ipchain
 from tests.support.cli.commands import ipchain as run_command
-from tests.support.report.page_reader import BROKEN_WORDS, PHONE, Reading, everything_open, opened_browser
+from tests.support.report.page_reader import BROKEN_WORDS, DESKTOP, PHONE, Tab, everything_open, opened_browser
 from tests.support.wording.sentences import wording
 
 pytestmark = pytest.mark.slow
@@ -98,13 +97,16 @@ def run_once(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def open_report(run_once):
-    @contextmanager
-    def open_page(name, **options):
-        with Reading(browser, run_once(name).folder / "report.html", **options) as reading:
-            everything_open(reading.page)
-            yield reading.page
+    """Return a function that shows a run's report, unfolded. The tests only read, so an open report stays."""
+
+    @lru_cache(maxsize=1)
+    def open_page(name):
+        tab.open(run_once(name).folder / "report.html")
+        everything_open(tab.page)
+        return tab.page
 
     with opened_browser() as browser:
+        tab = Tab(browser)
         yield open_page
 
 
@@ -117,8 +119,8 @@ def read(page, selector):
 
 @pytest.mark.parametrize("name", OWNERS_BY_COPY)
 def test_after_a_fork_every_section_names_the_owner_in_each_copy(open_report, run_once, name):
-    with open_report(name) as page:
-        texts = [read(page, selector) for selector in ("header", "#rights .finding", "#rights .facts")]
+    page = open_report(name)
+    texts = [read(page, selector) for selector in ("header", "#rights .finding", "#rights .facts")]
     texts.append((run_once(name).folder / "summary.md").read_text(encoding="utf-8"))
     for text in texts:
         assert all(owner in text for owner in OWNERS_BY_COPY[name]), text
@@ -150,19 +152,19 @@ def test_after_a_fork_python_names_the_owner_in_each_copy():
 
 @pytest.mark.parametrize(("name", "buyers"), [("lying-office", ("Umbra", "Vesta")), ("two-buyers", ("Bob", "Carl"))])
 def test_the_effect_of_both_sales_on_a_forked_ledger_is_not_known(open_report, name, buyers):
-    with open_report(name) as page:
-        sales = page.locator("#legal details.inner > summary").all_inner_texts()
-        assert len(sales) == len(buyers)
-        assert all(any(buyer in sale for sale in sales) for buyer in buyers)
-        for text in (*sales, read(page, "#legal .finding")):
-            assert "not known" in text.lower()
-            assert "%" not in text
+    page = open_report(name)
+    sales = page.locator("#legal details.inner > summary").all_inner_texts()
+    assert len(sales) == len(buyers)
+    assert all(any(buyer in sale for sale in sales) for buyer in buyers)
+    for text in (*sales, read(page, "#legal .finding")):
+        assert "not known" in text.lower()
+        assert "%" not in text
 
 
 @pytest.mark.parametrize("name", ["one-copy", "other-copy"])
 def test_a_sale_of_a_right_that_only_one_copy_has_is_in_the_legal_section(open_report, name):
-    with open_report(name) as page:
-        (sale,) = page.locator("#legal details.inner > summary").all_inner_texts()
+    page = open_report(name)
+    (sale,) = page.locator("#legal details.inner > summary").all_inner_texts()
     assert "Bob" in sale
     assert "not known" in sale
 
@@ -180,19 +182,19 @@ def test_a_sale_of_a_right_that_only_one_copy_has_is_in_the_legal_section(open_r
     ],
 )
 def test_a_fact_on_which_the_copies_differ_says_so(open_report, name, fact):
-    with open_report(name) as page:
-        assert fact in read(page, "#rights .facts")
+    page = open_report(name)
+    assert fact in read(page, "#rights .facts")
 
 
 def test_a_step_that_the_copies_decided_differently_says_so_in_each_list(open_report):
-    with open_report("lying-office") as page:
-        for selector in (".events li", "#story tr"):
-            assert "accepted at norland" in read(page, f"{selector}:has-text('NOVA to Vesta')").lower()
+    page = open_report("lying-office")
+    for selector in (".events li", "#story tr"):
+        assert "accepted at norland" in read(page, f"{selector}:has-text('NOVA to Vesta')").lower()
 
 
 def test_the_headline_rounds_the_time_of_a_fork(open_report):
-    with open_report("one-copy") as page:
-        assert "forked 517 ms into the run" in read(page, ".headline")
+    page = open_report("one-copy")
+    assert "forked 517 ms into the run" in read(page, ".headline")
 
 
 @pytest.mark.parametrize("start", ["0 s", "3 s"], ids=["filed after the fork", "filed before"])
@@ -219,8 +221,8 @@ def test_no_grant_on_a_forked_ledger_meets_an_expectation(dealing, expectation, 
 
 
 def test_a_licence_that_a_fork_contests_meets_no_expectation(open_report):
-    with open_report("licence") as page:
-        row = read(page, "tr:has-text('licensees of')")
+    page = open_report("licence")
+    row = read(page, "tr:has-text('licensees of')")
     assert "Not tested" in row
     assert "fork" in row
 
@@ -235,31 +237,31 @@ def test_the_question_from_when_is_answered_with_days_and_countries(open_report)
         "France": "15 July 2031",
         "Lithuania": "4 November 2031",
     }
-    with open_report("european-patent-sale") as page:
-        headline = read(page, ".headline")
+    page = open_report("european-patent-sale")
+    headline = read(page, ".headline")
     for country, day in days.items():
         assert f"in {country} from {day}" in headline
 
 
 def test_the_picture_has_the_day_for_germany(open_report):
-    with open_report("european-patent-sale") as page:
-        assert "since 6 May 2031" in read(page, ".bar-row:has-text('DPMA') .says")
+    page = open_report("european-patent-sale")
+    assert "since 6 May 2031" in read(page, ".bar-row:has-text('DPMA') .says")
 
 
 def test_the_picture_names_lithuania(open_report):
-    with open_report("european-patent-sale") as page:
-        assert "Lithuania" in read(page, ".bar-row:has-text('4 Nov 2031') .who")
+    page = open_report("european-patent-sale")
+    assert "Lithuania" in read(page, ".bar-row:has-text('4 Nov 2031') .who")
 
 
 def test_an_axis_of_several_years_begins_with_its_year(open_report):
-    with open_report("european-patent-sale") as page:
-        assert page.locator(".bars").get_by_text("10 Feb 2026", exact=True).first.is_visible()
+    page = open_report("european-patent-sale")
+    assert page.locator(".bars").get_by_text("10 Feb 2026", exact=True).first.is_visible()
 
 
 def test_a_portfolio_says_where_the_owner_was_never_recorded(open_report, run_once):
-    with open_report("portfolio") as page:
-        rows = [squeeze(row) for row in page.locator(".portfolio tr").all_inner_texts()]
-        headline = read(page, ".headline")
+    page = open_report("portfolio")
+    rows = [squeeze(row) for row in page.locator(".portfolio tr").all_inner_texts()]
+    headline = read(page, ".headline")
     assert [row.partition(" nova ")[2] for row in rows[1:]] == ["EM Bob", "GB Bob (not recorded there)"]
     assert "not recorded at UKIPO" in headline
     assert "owner of record" not in squeeze(f"{rows[0]} {run_once('portfolio').terminal}").lower()
@@ -277,18 +279,22 @@ def test_a_query_names_no_owner_of_record_whom_the_office_has_not_recorded():
 # ---- the page and the other outputs
 
 
-@pytest.mark.parametrize("width", [360, PHONE["width"], 430])
-def test_no_word_of_the_question_is_broken_on_a_phone(open_report, width):
-    with open_report("tour", viewport={**PHONE, "width": width}) as page:
-        assert page.evaluate(BROKEN_WORDS.replace("'td, th'", "'header'")) == []
+def test_no_word_of_the_question_is_broken_on_a_phone(open_report):
+    page = open_report("tour")
+    broken_words = []
+    for width in (360, PHONE["width"], 430):
+        page.set_viewport_size(PHONE | {"width": width})
+        broken_words += page.evaluate(BROKEN_WORDS.replace("'td, th'", "'header'"))
+    page.set_viewport_size(DESKTOP)  # the next test gets the same page
+    assert broken_words == []
 
 
 @pytest.mark.parametrize("name", ["tour", "lying-office"])
 def test_a_step_has_the_same_time_on_the_page_as_in_the_terminal(open_report, run_once, name):
     lines = run_once(name).terminal.splitlines()
-    with open_report(name) as page:
-        rows = page.locator(".events li:has(.sign.n)").all()
-        steps = [(read(row, ".time"), read(row, ".event > span")) for row in rows]
+    page = open_report(name)
+    rows = page.locator(".events li:has(.sign.n)").all()
+    steps = [(read(row, ".time"), read(row, ".event > span")) for row in rows]
     assert len(steps) > 3
     for time, caption in steps:
         first_line = next(line for line in lines if caption[:30] in line)
@@ -299,7 +305,7 @@ def test_the_downtime_of_the_worst_office_is_the_mean_of_a_column_of_the_runs(op
     with (run_once("downtime").folder / "data/runs.csv").open(encoding="utf-8") as file:
         runs = [row for row in csv.DictReader(file) if row["cell"].endswith("raft")]
     mean_s = sum(int(row["worst_office_downtime_us"]) for row in runs) / len(runs) / 1e6
-    with open_report("downtime") as page:
-        shown = read(page, "#cells tr:has-text('Raft') td[data-label='Downtime of the worst office']")
+    page = open_report("downtime")
+    shown = read(page, "#cells tr:has-text('Raft') td[data-label='Downtime of the worst office']")
     assert shown == f"{mean_s:.2f} s"
     assert mean_s > 5

@@ -16,6 +16,7 @@ from ipchain.report.page.render import render_run_page
 from ipchain.report.page.sections import SECTIONS_FOR
 from ipchain.simulator.runner import run
 from tests.support.report.page_reader import TableRead, scenario_of, section_of, text_of, texts
+from tests.support.report.shipped_runs import run_shipped
 from tests.support.wording.sentences import wording
 
 pytestmark = pytest.mark.slow
@@ -61,9 +62,8 @@ def test_every_reader_is_warned_without_unfolding_that_no_lawyer_checked_the_law
     assert render_first_screen(run_with(), language, reader).count(wording("legal-notes.unchecked", language)) == 1
 
 
-@pytest.mark.broad
 def test_the_report_of_several_ledgers_has_the_warning_too():
-    assert wording("legal-notes.unchecked") in read_first_screen(ipchain.run("two-registers").report().html)
+    assert wording("legal-notes.unchecked") in read_first_screen(run_shipped("stolen-signers").report().html)
 
 
 def test_a_run_without_a_right_states_no_law_and_has_no_warning():
@@ -207,9 +207,27 @@ def test_a_request_that_a_later_step_decided_shows_its_final_outcome(steps, outc
     assert ("incomplete or undecided" in page) == is_undecided
 
 
-@pytest.mark.broad
+CORRECTED_REGISTRY = """\
+ipchain: 1
+title: Two companies of one name are split, and two names of one company are merged
+duration: 20 s
+offices: [DE, GB]
+parties: [Ann, Bob]
+ledgers: {west: {offices: [DE, GB]}, registry: {offices: [DE, GB], role: registry}}
+links: [{between: [registry, west]}]
+steps:
+  - {id: first, enrol: {party: Ann, at_office: DE, name: Mueller Foods GmbH, country: DE}}
+  - {id: namesake, enrol: {party: Bob, at_office: GB, name: Mueller Foods GmbH, country: DE}}
+  - split: {enrolments: [namesake], at_office: GB}
+  - split: {enrolments: [namesake], at_office: DE}
+  - {id: short-name, enrol: {party: Ann, at_office: GB, name: MF GmbH, country: DE}}
+  - merge: {enrolments: [first, short-name], at_office: GB}
+  - merge: {enrolments: [first, short-name], at_office: DE}
+"""
+
+
 def test_a_correction_that_a_second_office_confirmed_is_decided():
-    page = ipchain.run("one-identity").report().html
+    page = ipchain.run(ipchain.load(CORRECTED_REGISTRY)).report().html
     assert page.count(wording("story.seconded")) >= 2
     assert wording("story.pending") not in page
 

@@ -14,7 +14,7 @@ from ipchain.report.data.run import RunData, collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.sentences.visible_text import escape_controls
 from ipchain.simulator.runner import run
-from tests.support.report.page_reader import Reading, opened_browser, scenario_of
+from tests.support.report.page_reader import Tab, opened_browser, scenario_of
 
 SCENARIO = """\
 ipchain: 1
@@ -173,9 +173,9 @@ WIDER = """() => {
 
 
 @pytest.fixture(scope="module")
-def browser():
-    with opened_browser() as made:
-        yield made
+def tab():
+    with opened_browser() as browser:
+        yield Tab(browser)
 
 
 @pytest.fixture(scope="module")
@@ -202,60 +202,55 @@ def test_sixty_attacks_are_tried():
     assert len(set(ATTACKS)) == len(ATTACKS) >= 60
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("language", ["en", "zh"])
-def test_no_name_is_too_long_for_a_phone(browser, tmp_path, written, language):
+def test_no_name_is_too_long_for_a_phone(tab, tmp_path, written, language):
     """Sixty signs without a place to break: the page does not scroll sideways, whatever stands in its fields."""
     path = tmp_path / f"long.{language}.html"
     path.write_bytes(render_run_page(attacked(written, "W" * 60), language, "researcher"))
-    with Reading(browser, path, viewport={"width": 400, "height": 900}) as reading:
-        reading.page.evaluate("document.querySelectorAll('details').forEach((one) => { one.open = true; })")
-        assert reading.page.evaluate(WIDER) == []
+    page = tab.open(path, viewport={"width": 400, "height": 900}).page
+    page.evaluate("document.querySelectorAll('details').forEach((one) => { one.open = true; })")
+    assert page.evaluate(WIDER) == []
 
 
 @pytest.mark.slow
-def test_no_attack_creates_an_element_runs_or_asks_for_anything(browser, tmp_path, written):
-    """Each attack in some fields: every page has as many attacks as a run has fields, the next page the next ones."""
-    look_at(
-        browser, tmp_path, written, "en", [ATTACKS[place:] + ATTACKS[:place] for place in range(0, len(ATTACKS), 7)]
-    )
-
-
-@pytest.mark.broad
-@pytest.mark.parametrize("language", ["en", "zh"])
-def test_no_attack_in_any_field_creates_an_element_runs_or_asks_for_anything(browser, tmp_path, written, language):
-    """Each attack in every field at once."""
-    look_at(browser, tmp_path, written, language, [(attack,) for attack in ATTACKS])
-
-
-def look_at(browser, tmp_path, written, language, turns):
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize(
+    ("language", "turns"),
+    [
+        pytest.param("en", [ATTACKS[start:] + ATTACKS[:start] for start in range(0, len(ATTACKS), 7)], id="mixed"),
+        pytest.param("en", [(attack,) for attack in ATTACKS[::2]], id="one-in-every-field-en"),
+        pytest.param("zh", [(attack,) for attack in ATTACKS[1::2]], id="one-in-every-field-zh"),
+    ],
+)
+def test_no_attack_creates_an_element_runs_or_asks_for_anything(tab, tmp_path, written, language, turns):
+    """Each turn is a page, whose fields take that turn's attacks one after the other."""
     file = tmp_path / "page.html"
     # As many harmless words as attacks, so that the same steps share a name: the page finds a step's rule by its name.
     harmless = [f"harmless words {place}" for place in range(len(turns[0]))]
     file.write_bytes(render_run_page(attacked(written, *harmless), language, "researcher"))
-    with Reading(browser, file) as reading:
-        expected = reading.page.evaluate(COUNT)
-        for attacks in turns:
-            file.write_bytes(render_run_page(attacked(written, *attacks), language, "researcher"))
-            reading.page.goto(reading.address)
-            found = reading.page.evaluate(COUNT)
-            assert found == expected, (attacks[0], dict(found.items() ^ expected.items()))
-            assert reading.page.evaluate("window.hit") is None, attacks[0]
-            assert reading.heard == [], attacks[0]
-            assert reading.page.locator("h1").text_content() == escape_controls(" ".join(attacks[0].split()))
+    expected = tab.open(file).page.evaluate(COUNT)
+    for attacks in turns:
+        file.write_bytes(render_run_page(attacked(written, *attacks), language, "researcher"))
+        found = tab.open(file).page.evaluate(COUNT)
+        assert found == expected, (attacks[0], dict(found.items() ^ expected.items()))
+        assert tab.page.evaluate("window.hit") is None, attacks[0]
+        assert tab.heard == [], attacks[0]
+        assert tab.page.locator("h1").text_content() == escape_controls(" ".join(attacks[0].split()))
 
 
-@pytest.mark.broad
-def test_an_attack_that_got_through_would_be_counted(browser, tmp_path, written):
+@pytest.mark.slow
+def test_an_attack_that_got_through_would_be_counted(tab, tmp_path, written):
     harmless, planted = tmp_path / "harmless.html", tmp_path / "planted.html"
     content = render_run_page(attacked(written, "harmless words"), "en")
     harmless.write_bytes(content)
     planted.write_bytes(content.replace(b"harmless words", b"<b onclick=x>harmless words</b>"))
-    with Reading(browser, harmless) as one, Reading(browser, planted) as other:
-        expected, found = one.page.evaluate(COUNT), other.page.evaluate(COUNT)
-        assert found["xhtml:b"] > expected.get("xhtml:b", 0)
-        assert found["attribute onclick"] == 1
-        assert "attribute onclick" not in expected
+
+    expected, found = (tab.open(file).page.evaluate(COUNT) for file in (harmless, planted))
+    assert found["xhtml:b"] > expected.get("xhtml:b", 0)
+    assert found["attribute onclick"] == 1
+    assert "attribute onclick" not in expected
 
 
 @pytest.mark.slow

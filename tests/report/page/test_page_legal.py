@@ -10,7 +10,7 @@ from msgspec import json
 from msgspec.structs import replace
 
 from ipchain.report.data.legal import EffectRow, LegalGroundData
-from ipchain.report.data.run import RunData, collect_run_data
+from ipchain.report.data.run import RunData
 from ipchain.report.data.story import localize_reason
 from ipchain.report.page import legal
 from ipchain.report.page.render import render_run_page
@@ -18,10 +18,9 @@ from ipchain.report.page.words import Localizer
 from ipchain.rights.legal_effects.legal_effect import Dealing, RecordalRoute, find_legal_effect
 from ipchain.rights.office_law.legal_profile import Kind
 from ipchain.scenario.data.offices import list_offices_with_file, load_profile
-from ipchain.scenario.loader import load
 from ipchain.sentences.reasons import REGISTER_REASONS
-from ipchain.simulator.runner import run
 from tests.support.report.page_reader import TableRead, finding_of, section_of, texts
+from tests.support.report.shipped_runs import collect_shipped_data
 from tests.support.wording.sentences import pattern, wording
 
 pytestmark = pytest.mark.slow
@@ -33,31 +32,25 @@ EFFECT_LEAF = re.compile(r"\b(licence|transfer)\.effect|exclusive_licence_effect
 
 
 @cache
-def dossier(name):
-    return collect_run_data(run(load(name)))
-
-
-@cache
 def told(name, language):
-    return section_of(dossier(name), "legal", language)
+    return section_of(collect_shipped_data(name), "legal", language)
 
 
 @cache
 def section(name, language):
-    raw = render_run_page(dossier(name), language).decode()
+    raw = render_run_page(collect_shipped_data(name), language).decode()
     found = re.search(r'id="legal".*?</section>', raw, re.DOTALL)
     assert found
     return found[0]
 
 
 def act(name, step, language="en"):
-    shown = dossier(name).legal
+    shown = collect_shipped_data(name).legal
     place = [one.step for one in sorted(shown.acts, key=lambda one: one.verb == "extend")].index(step)
     return TableRead(told(name, language), f"legal-act-{place + 1}")
 
 
 class TestTheMatrix:
-    @pytest.mark.broad
     @pytest.mark.parametrize("language", BOTH)
     def test_all_eleven_offices_have_an_answer_a_reason_and_a_source(self, language):
         table = act("licence-record-matrix", "record-licence", language)
@@ -69,9 +62,10 @@ class TestTheMatrix:
             assert row[-1].text.strip()
             assert any(source in cite for cite in texts(row[-1], ".//cite"))
 
-    @pytest.mark.broad
     def test_the_five_are_named_and_australia_ignores_it_by_law_the_others_by_declaration(self):
-        shown = next(one for one in dossier("licence-record-matrix").legal.acts if one.step == "record-licence")
+        shown = next(
+            one for one in collect_shipped_data("licence-record-matrix").legal.acts if one.step == "record-licence"
+        )
         assert shown.effective_offices == ("CA", "EM", "GB", "IN", "US")
         reasons = {row.office: row.reason.rpartition("-")[2] for row in shown.rows if row.has_effect == "no"}
         assert [office for office, why in reasons.items() if why == "law"] == ["AU"]
@@ -85,12 +79,13 @@ class TestTheMatrix:
         )
 
     def test_sales_and_licences_come_before_extensions(self):
-        (extension,) = (one for one in dossier("licence-record-matrix").legal.acts if one.step == "designations")
+        (extension,) = (
+            one for one in collect_shipped_data("licence-record-matrix").legal.acts if one.step == "designations"
+        )
         assert texts(told("licence-record-matrix", "en"), ".//summary[@id]")[-1].startswith(extension.caption.en)
 
 
 class TestTheOtherTables:
-    @pytest.mark.broad
     def test_deals_are_told_with_each_step_and_why_it_was_refused(self):
         found = TableRead(told("cross-office-transfer", "en"), "legal-deals")
         assert found.before == wording("legal.whole-deals", whole=2, of=3, share="66.7\xa0%")
@@ -99,9 +94,8 @@ class TestTheOtherTables:
         assert sum(REGISTER_REASONS["frozen"] in step for step in steps) == 1
         assert not any("sale-at-ru" in step for step in steps)
 
-    @pytest.mark.broad
     def test_claims_of_priority_have_their_margin_in_days(self):
-        shown = dossier("priority-race").legal
+        shown = collect_shipped_data("priority-race").legal
         assert {claim.step: claim.margin_days for claim in shown.claims} == {
             "mark-at-em": 2,
             "mark-at-cn": 2,
@@ -112,12 +106,10 @@ class TestTheOtherTables:
         }
         assert shown.surviving_claims == (4, 5)
 
-    @pytest.mark.broad
     def test_opposed_means_pending_at_some_offices_and_registered_at_others(self):
         finding = TableRead(told("opposition-mix", "en"), "legal-settled").before
         assert finding.endswith(wording("legal.opposed-differs", pending="EUIPO, USPTO", protected="DPMA, JPO"))
 
-    @pytest.mark.broad
     def test_conflicts_of_licences_are_counted(self):
         found = TableRead(told("licence-conflict", "en"), "legal-conflicts")
         assert found.before == (
@@ -138,10 +130,10 @@ def test_the_chinese_section_has_no_english_sentence_but_names_and_the_writers_o
     assert not LATIN_SENTENCE.search(text), LATIN_SENTENCE.search(text)
 
 
-@pytest.mark.broad
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("language", BOTH)
 def test_every_answer_that_a_shipped_office_can_give_can_be_told(language):
-    made, rows = dossier("licence-record-matrix"), []
+    made, rows = collect_shipped_data("licence-record-matrix"), []
     for code in list_offices_with_file():
         for verb in ("assign", "license"):
             for kind in (Kind.TRADE_MARK, Kind.PATENT):
@@ -182,21 +174,20 @@ def test_every_answer_that_a_shipped_office_can_give_can_be_told(language):
 
 
 def test_where_no_act_deal_claim_or_opposition_was_seen_there_is_no_such_section():
-    made = dossier("cross-office-transfer")
+    made = collect_shipped_data("cross-office-transfer")
     silent = replace(made.legal, acts=(), deals=(), claims=(), life_cycles=())
     assert section_of(replace(made, legal=silent), "legal") is None
     assert section_of(replace(made, legal=None), "legal") is None
 
 
 def test_it_is_filed_and_read_again_without_loss():
-    made = dossier("cross-office-transfer")
+    made = collect_shipped_data("cross-office-transfer")
     assert json.decode(json.encode(made), type=RunData).legal == made.legal
 
 
-@pytest.mark.broad
 def test_the_first_sentence_is_about_an_act_that_was_taken():
     """`second-sale` has effect nowhere because it was refused, which is no surprise of the law."""
-    refused = [one.step for one in dossier("cable-cut").legal.acts if one.refusal]
+    refused = [one.step for one in collect_shipped_data("cable-cut").legal.acts if one.refusal]
     assert refused == ["second-sale"]
     finding = finding_of(told("cable-cut", "en"))
     assert "Daintree Stores (step 5)" in finding
@@ -204,7 +195,7 @@ def test_the_first_sentence_is_about_an_act_that_was_taken():
 
 
 def test_a_long_table_is_cut_and_says_how_much_is_missing():
-    made = dossier("opposition-mix")
+    made = collect_shipped_data("opposition-mix")
     many = replace(made.legal, life_cycles=made.legal.life_cycles * 20)
     grid = TableRead(section_of(replace(made, legal=many), "legal"), "legal-settled")
     missing = len(many.life_cycles) - legal.MAX_TABLE_ROWS

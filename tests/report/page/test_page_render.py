@@ -224,6 +224,7 @@ def test_a_refused_attempt_stands_in_its_place_in_the_life_of_the_right():
     assert "Licensed exclusively" in texts[refused + 1]
 
 
+@pytest.mark.slow
 def test_every_entry_shows_its_place_on_the_ledger_and_its_category_as_data():
     section = html("holding").decode().partition('<section id="rights"')[2].partition("</section>")[0]
     assert re.findall(r'<data value="([^"]+)">', section) == [

@@ -2,6 +2,7 @@
 
 import ast
 import re
+from functools import cache
 from pathlib import Path
 from typing import get_args
 
@@ -240,6 +241,7 @@ def keys_spelt_in(source, section):
                 yield from (f"{section}.{one.arg.replace('_', '-')}" for one in columns if one.arg != "attributes")
 
 
+@cache
 def spelt_keys():
     """A module of the page writes in the section of its own name."""
     found = set()
@@ -272,7 +274,7 @@ def test_every_key_that_the_code_spells_is_in_the_catalogue():
     assert spelt_keys() - PAGE_KEYS == {"governance.quota"}  # the path of a setting
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_every_key_is_asked_for_by_a_test_page_or_a_closed_list_or_the_code(monkeypatch):
     asked, say = set(), Localizer.say
     monkeypatch.setattr(Localizer, "say", lambda words, key, **facts: asked.add(key) or say(words, key, **facts))

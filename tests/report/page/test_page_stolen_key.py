@@ -1,16 +1,14 @@
 """What a thief signed is marked wherever the page treats it as a deal, in both languages."""
 
 import re
-from functools import cache
 
 import pytest
 
-from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.scenario.loader import load
 from ipchain.sentences.translation import load_translations
-from ipchain.simulator.runner import run
 from tests.support.report.page_reader import TableRead, finding_of, section_of, tables_of
+from tests.support.report.shipped_runs import collect_shipped_data
 from tests.support.wording.sentences import pattern, wording
 
 pytestmark = pytest.mark.slow
@@ -23,21 +21,16 @@ def mentions_stolen_key(text, language):
     return any(pattern(key, language).search(text) for key in keys)
 
 
-@cache
-def dossier(name):
-    return collect_run_data(run(load(name)))
-
-
 def actions(name, right, language):
     """What each entry about the right did."""
-    tables = tables_of(section_of(dossier(name), "rights", language))
+    tables = tables_of(section_of(collect_shipped_data(name), "rights", language))
     return [row[2].text for row in next(one for one in tables if right in one.caption).row_elements]
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 class TestTheForgedSale:
     def test_the_law_says_that_it_can_be_contested_and_that_dealings_are_stopped(self, language):
-        told = section_of(dossier("stolen-key"), "legal", language)
+        told = section_of(collect_shipped_data("stolen-key"), "legal", language)
         (sale,) = (one for one in tables_of(told) if one.tones)
         assert wording("legal.stolen", language) in finding_of(told)
         assert wording("legal.stolen", language) in sale.before
@@ -56,12 +49,12 @@ class TestTheForgedSale:
         if language != "en":
             text = load_translations(language)[text]
         grounds = f"{wording('rights.grounds', language)} {text}"
-        assert grounds in re.sub(r"<[^>]+>", "", render_run_page(dossier("stolen-key"), language).decode())
+        assert grounds in re.sub(r"<[^>]+>", "", render_run_page(collect_shipped_data("stolen-key"), language).decode())
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_an_honest_sale_is_not_marked(language):
-    told = section_of(dossier("confidential-licence"), "legal", language)
+    told = section_of(collect_shipped_data("confidential-licence"), "legal", language)
     sale = TableRead(told, "legal-act-1")
     assert not mentions_stolen_key(finding_of(told) + sale.before, language)
     assert sale.tones == ["good"]

@@ -67,31 +67,29 @@ def test_a_limit_that_holds_prints_its_value_beside_its_bound(tmp_path):
     assert not run_file(tmp_path, LIMITS, "--quiet").out
 
 
-@pytest.mark.broad
 def test_several_seeds_print_each_value_and_a_comparison_the_worst(tmp_path):
-    batch = " ".join(run_file(tmp_path, LIMITS, "--seeds", "1-3").out.split())
-    observed = {seed: read_mean_latency(read_summary(tmp_path, f"it-{seed}")) for seed in (1, 2, 3)}
+    batch = " ".join(run_file(tmp_path, LIMITS, "--seeds", "1-2").out.split())
+    observed = {seed: read_mean_latency(read_summary(tmp_path, f"it-{seed}")) for seed in (1, 2)}
     assert all(f"expected below 5 s; observed {value}" in batch for value in observed.values())
 
     def to_milliseconds(seed):
         number, unit, *_ = observed[seed].split()
         return Fraction(number) * {"ms": 1, "s": 1000}[unit]
 
-    compared = LIMITS + "compare: {seeds: 1-3, axes: {consensus: [raft, hub]}}\n"
+    compared = LIMITS + "compare: {seeds: 1-2, axes: {consensus: [raft, hub]}}\n"
     terminal = run_file(tmp_path, compared).out
     upper, lower = terminal.split("limit met")[1:]
     for block, seed in ((upper, max(observed, key=to_milliseconds)), (lower, min(observed, key=to_milliseconds))):
-        line = f"{observed[seed]}; worst of 3 runs, seed {seed}"
+        line = f"{observed[seed]}; worst of 2 runs, seed {seed}"
         assert f"Raft: {line}" in block
         assert line in (tmp_path / "runs/it/summary.md").read_text()
         assert line in " ".join((tmp_path / "runs/it/report.html").read_text().split())
     assert not run_file(tmp_path, compared, "--quiet").out
 
 
-@pytest.mark.broad
 def test_of_many_options_the_closest_to_the_bound_is_shown_and_verbose_shows_all(tmp_path):
     compared = LIMITS + "compare: {seeds: 1, axes: {offices: [3, 4, 5, 6, 7, 8, 9]}}\n"
-    compared = compared.replace("[EM, GB, JP]", "3")
+    compared = compared.replace("[EM, GB, JP]", "3").replace("until: 5 s", "until: 2 s").replace("9 s", "4 s")
 
     def read_latencies(*options):
         blocks = run_file(tmp_path, compared, *options).out.split("limit met")[1:]

@@ -83,9 +83,11 @@ def test_the_facts_leave_a_motion_to_its_table():
     assert len(summarise_run(HEAD + FILING + MOTION).case_facts.facts) == 1
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_rights_of_one_name_are_named_once_above_the_facts():
-    assert summarise_run("use-cases/cross-office-transfer").case_facts.subject.en == "LUMEN"
+    namesake = "  - register: {right: twin, kind: trade-mark, at_office: GB, owner: Ann, words: NOVA}\n"
+    ask = "ask: [{owner: nova}, {owner: twin}]\n"
+    assert summarise_run(HEAD + FILING + namesake + ask).case_facts.subject.en == "NOVA"
 
 
 @pytest.mark.slow

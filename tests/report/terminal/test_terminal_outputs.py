@@ -30,7 +30,6 @@ def test_the_numbers_of_a_random_run_are_those_of_its_summary(seed, tmp_path):
     assert check_random(seed, tmp_path) == []
 
 
-@pytest.mark.broad
 def test_every_changed_or_added_number_would_be_found(tmp_path):
     output, summary = run_random(LOAD_SEED, tmp_path)
     text = output.unwrapped

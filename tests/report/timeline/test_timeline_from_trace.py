@@ -106,7 +106,7 @@ def test_a_second_ballot_is_not_shown_as_cast():
     assert f": UKIPO and JPO yes: adopted; {refusal}" in text
 
 
-@pytest.mark.broad
+@pytest.mark.slow
 def test_late_ballots_are_not_shown_as_cast():
     motion = SUSPENSION.replace("office: US", "office: US, voting_period: 5 s")
     text = find_step_row(play(motion, vote("EM: yes, GB: yes, JP: yes", "at: 20 s,")), "ballots").en
@@ -277,7 +277,8 @@ def test_a_key_is_revoked_and_replaced_only_if_the_ledger_records_it(has_quorum)
 # ---- diagrams ----
 
 
-@pytest.mark.broad
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("consensus", ["pbft", "hotstuff", "authority"])
 def test_a_diagram_names_the_epoch_instead_of_its_offset(consensus):
     expectation = "expect: [{within: 10 s, eventually: {entry: sale}}]"

@@ -3,10 +3,11 @@
 from functools import cache
 
 import ipchain
+from ipchain.api.result import reading_of
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.summary import collect_run_inputs, summarise
-from ipchain.scenario.loader import load
 from ipchain.simulator.runner import run
+from tests.support.report.shipped_runs import collect_shipped_data, run_shipped
 
 FILING = "{id: filing, at: 2 s, register: {right: nova, kind: trade-mark, words: NOVA, at_office: JP, owner: Ann}}"
 SALE = "{id: sale, at: %s, assign: {right: nova, at_office: JP, from: Ann, to: Bob}}"
@@ -48,7 +49,9 @@ TEXTS = {
     "many-down": write_scenario(
         "raft", TWENTY, faults=("{at: 6 s, for: 8 s, crash: [RU, AU, KR, CN, GB, CA, BR, SG, IN]}",)
     ),
-    "rotation": write_scenario("tendermint", duration="8 min", more=LOAD % "1 / s"),
+    "rotation": write_scenario(
+        "tendermint", duration="140 s", more="load: {rate: 1 / s, model: evenly-spaced, at_offices: [JP]}"
+    ),
     "stalled": write_scenario(faults=("{at: 6 s, crash: [EM, GB]}", "{at: 3 s, for: 2 s, pause: US}")),
     "many-steps": write_scenario(
         "raft",
@@ -67,7 +70,7 @@ TEXTS = {
         duration="365 days",
         steps=(FILING, SALE % "200 days"),
         faults=("{at: 100 days, for: 1 min, crash: leader}",),
-        more=LOAD % "1 / day" + "\nskip_quiet: true",
+        more=LOAD % "12 / year" + "\nskip_quiet: true",
     ),
 }
 
@@ -75,7 +78,10 @@ TEXTS = {
 @cache
 def run_case(name):
     """Return the result, summary and page data of a case above, or of a shipped scenario."""
-    return run_scenario(ipchain.load(TEXTS[name], allow_large=True).value if name in TEXTS else load(name))
+    if name in TEXTS:
+        return run_scenario(ipchain.load(TEXTS[name], allow_large=True).value)
+    summary, facts = reading_of(run_shipped(name))
+    return facts.result, summary, collect_shipped_data(name)
 
 
 def run_scenario(scenario, **options):
