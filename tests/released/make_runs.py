@@ -2,7 +2,8 @@
 
     PYTHONPATH=CHECKOUT python -P tests/support/other_checkout.py tests.released.make_runs COMMIT FOLDER
 
-FOLDER has the scenarios and their inputs. `stored_runs.py` describes the archive.
+FOLDER has the scenarios and their inputs. To add other commands' files, write them to FOLDER/runs and repeat this.
+`stored_runs.py` describes the archive.
 """
 
 import json
@@ -26,7 +27,7 @@ def write_runs():
 
 
 def write_results():
-    RESULTS.mkdir()
+    RESULTS.mkdir(exist_ok=True)
     for run in RUNS.iterdir():
         if (run / "summary.json").exists() and not run.is_symlink():
             questions = list_questions(run) if (run / "data/events.jsonl").exists() else []

@@ -87,9 +87,8 @@ DETECTED_BY_LEDGER = {
     "publication-day": "drawn/law-3/schedule",
     "validation": "cases/challenges/ep-revoked-in-every-state",
 }
-"""A ledger of the clause's release. Every other clause has one of its own name in `RULINGS_OF_CLAUSES`."""
+"""A ledger of the clause's release. Every other clause has one of its own name in an archive `rulings/clauses`."""
 
-RULINGS_OF_CLAUSES = "733657130/clauses"
 NOT_PLANTED = {
     "dependency": "only names the grounds of a ruling",
     "earlier-marks": "only names the grounds of a ruling",
@@ -111,9 +110,9 @@ PLANTED = [
 ]
 
 
-def find_release(clause):
-    """Name the release whose scenarios exercise the clause. Those for older editions were chosen from 0.3.0."""
-    edition = max(CLAUSES[clause].first_edition, clauses.EDITION_2027_02)
+def find_release(clause, oldest_edition):
+    """Name the release that stored a ledger for the clause. That of `oldest_edition` did so for all earlier ones."""
+    edition = max(CLAUSES[clause].first_edition, oldest_edition)
     return next(release for release, law in LAWS.items() if law == edition)
 
 
@@ -133,9 +132,11 @@ def disabled(name):
 @pytest.mark.parametrize("clause", PLANTED)
 def test_a_stored_ledger_needs_the_clause(scenarios_of, rulings_of, clause):
     if clause in DETECTED_BY_LEDGER:
-        witness = {clause: scenarios_of(find_release(clause))[DETECTED_BY_LEDGER[clause]]}
+        release = find_release(clause, clauses.EDITION_2027_02)
+        witness = {clause: scenarios_of(release)[DETECTED_BY_LEDGER[clause]]}
     else:
-        witness = {clause: rulings_of(RULINGS_OF_CLAUSES)[clause]}
+        release = find_release(clause, clauses.EDITION_2027_07)
+        witness = {clause: rulings_of(f"{release}/clauses")[clause]}
     assert list(find_divergences(witness)) == []
 
     with disabled(clause):

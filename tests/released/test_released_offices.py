@@ -26,6 +26,7 @@ from tests.support.released.samples import (
     OFFICES,
     SINCE_0_2,
     SINCE_0_6,
+    SINCE_0_8,
     VERSIONS,
     of,
 )
@@ -165,7 +166,8 @@ def test_a_recovered_network_continues_and_knows_its_contracts(command, monkeypa
 
 
 @pytest.mark.slow
-@of("733657130")
+@pytest.mark.sampled_in_ci(2)
+@of(*SINCE_0_8)
 def test_a_network_continues_with_the_office_that_it_has_added(command, monkeypatch):
     monkeypatch.chdir("joined")
     with network("pbft", (*OFFICES, NEWCOMER)):

@@ -15,7 +15,7 @@ from ipchain.report.outcomes import compare_outcomes
 from ipchain.report.run_folder import read_summary
 from ipchain.scenario.own_names import OWN_PREFIX
 from ipchain.tools.archive.inputs import find_register_files
-from tests.support.released.releases import RELEASED, unpack
+from tests.support.released.releases import LAWS, RELEASED, unpack
 from tests.support.released.stored_runs import read_printed_json, read_results
 
 pytestmark = pytest.mark.slow
@@ -43,7 +43,14 @@ RUNS_OF_0_8 = (
     "variant-drops-key",
     "variants-without-compare-1",
 )
-RUNS = [("02b1c81b", "thief-1"), ("11b76aa3", "goods-1"), *(("733657130", name) for name in RUNS_OF_0_8)]
+RUNS_OF_0_9 = ("co-owner-1", "execution-1", "extends-1", "forked-faults", "register-1", "resale-1", "unnamed-party-1")
+"""`execution-1` also has a report that was made `--for engineer`."""
+RUNS = [
+    ("02b1c81b", "thief-1"),
+    ("11b76aa3", "goods-1"),
+    *(("733657130", name) for name in RUNS_OF_0_8),
+    *(("b37da4834", name) for name in RUNS_OF_0_9),
+]
 RENAMED_CHECKS = {"durability": f"{OWN_PREFIX}durability"}
 """An author's id that is now that of an invariant."""
 
@@ -79,8 +86,9 @@ def test_a_stored_run_opens_with_its_results_and_stays_unchanged(open_run, relea
     stored["own_checks"] = [[RENAMED_CHECKS.get(check, check), verdict] for check, verdict in stored["own_checks"]]
 
     results = read_results(run, stored["answers"])
-    for right in results["tables"].get("rights", ()):
-        del right["not_known"]  # no release had this column
+    if LAWS[release] < "2027-08":
+        for right in results["tables"].get("rights", ()):
+            del right["not_known"]  # a column since 0.9.0
 
     assert results == stored
     assert main(["report", str(run), "--output", "page.html"]) == 0
@@ -88,14 +96,24 @@ def test_a_stored_run_opens_with_its_results_and_stays_unchanged(open_run, relea
     assert read_files(run) == files
 
 
-@pytest.mark.parametrize("name", [name for name in RUNS_OF_0_8 if not name.endswith("-1")])
-def test_a_stored_comparison_keeps_its_options_and_means(open_run, name):
-    run = open_run(name)
+@pytest.mark.parametrize(("release", "name"), [(release, name) for release, name in RUNS if not name.endswith("-1")])
+def test_a_stored_comparison_keeps_its_options_and_means(open_run, release, name):
+    run = open_run(name, release)
     figure = read_json(run, "summary.json")["figures"][0]
     comparison = ipchain.compare(run)
 
     assert comparison.made == 0
     assert list(comparison.summary(figure["term"])["estimate"]) == [cell["mean"]["value"] for cell in figure["cells"]]
+
+
+def test_a_certificate_that_has_an_id_for_its_owner_verifies(open_run):
+    folder = open_run("certificates", "b37da4834")
+    (certificate,) = folder.glob("*.certificate.txt")
+
+    verification = ipchain.verify(certificate, folder / "unnamed-party.keys.json")
+
+    assert verification.verdict == "demonstration"
+    assert "party-1" in json.dumps(verification.facts)
 
 
 def test_a_stored_stall_stays_a_stall(open_run):

@@ -12,7 +12,6 @@ from ipchain.rights.legal_effects.scope import find_treaty_limit
 from ipchain.rights.office_law.law import build_office_law
 from ipchain.rights.records.periods import find_opposition_period, find_priority_period, find_renewal_period
 from ipchain.scenario.driver.register_events import build_duty_event, build_items_event, build_life_cycle_event
-from ipchain.version import VERSION
 
 HORIZONS = (timedelta(0), timedelta(days=400), timedelta(days=4000))
 """After the ledger's last day: at once, when most periods have ended, and when a term has."""
@@ -57,8 +56,7 @@ def iter_office_answers(registers, office, day, entries):
     for right in registers.list_right_ids():
         if life := registers.build_status_history(right, office, day):
             yield build_life_cycle_event(life)
-            priority_date = life.ranks_from if VERSION == "0.8.0" else life.priority_date
-            yield {"ranks_from": priority_date} | select_fields(life, "route", "basis", "claim_failure_reason")
+            yield {"ranks_from": life.priority_date} | select_fields(life, "route", "basis", "claim_failure_reason")
         limits = describe_limits(registers.right(right), registers.profiles[office], day)
         yield {"curing_assignment": registers.find_curing_assignment(right, office, day)} | limits
         yield from map(build_duty_event, registers.list_accounts(right, office, day))

@@ -19,6 +19,7 @@ LAWS = {
     "11b76aa3": "2027-05",
     "3f454b2e": "2027-06",
     "733657130": "2027-07",
+    "b37da4834": "2027-08",
 }
 """The releases, oldest first, each with the edition that it gave to a file without `law`."""
 

@@ -16,10 +16,12 @@ VERSIONS = {
     "11b76aa3": "0.6.0",
     "3f454b2e": "0.7.0",
     "733657130": "0.8.0",
+    "b37da4834": "0.9.0",
 }
 """The releases with an archive, a lock and columns, and the version that they wrote into them."""
 
-SINCE_0_7 = ("3f454b2e", "733657130")
+SINCE_0_8 = ("733657130", "b37da4834")
+SINCE_0_7 = ("3f454b2e", *SINCE_0_8)
 SINCE_0_6 = ("11b76aa3", *SINCE_0_7)
 SINCE_0_5 = ("7d862bf3", *SINCE_0_6)
 SINCE_0_4 = ("48a63052", *SINCE_0_5)
