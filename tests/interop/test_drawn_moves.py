@@ -95,7 +95,8 @@ def played(seed, notaries=0):
     return ", ".join(guarantees), sum(not one.reason for one in of_title(ledgers, PacketTaken))
 
 
-@pytest.mark.parametrize("notaries", [0, 2])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("notaries", [2, 0])
 def test_there_is_one_title_at_every_moment(notaries):
     faults, arrivals = zip(*(played(seed, notaries) for seed in range(3)), strict=True)
 

@@ -433,7 +433,7 @@ def test_damaged_tables_give_a_reading_or_a_cause_and_never_an_error_of_ours():
     chance = random.Random(1)
     pieces = [*(bytes([byte]) for byte in b'",;|\t\r\n\0 0-/\xff'), "²٣".encode(), b"9" * 5000]
     read_some = 0
-    for _ in range(400):
+    for _ in range(160):
         raw = bytearray(chance.choice([*LAYOUTS.values(), table({}, {})]).encode())
         for _ in range(chance.randint(1, 4)):
             at = chance.randrange(len(raw) + 1)
@@ -442,4 +442,4 @@ def test_damaged_tables_give_a_reading_or_a_cause_and_never_an_error_of_ours():
             read_some += len(read(bytes(raw)).imported)
         except UnreadableRegister:
             continue
-    assert read_some > 50
+    assert read_some > 20

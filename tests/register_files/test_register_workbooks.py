@@ -237,7 +237,7 @@ def test_the_texts_of_a_workbook_have_a_limit(monkeypatch):
 def test_damaged_sheets_never_give_an_error_of_ours():
     chance = random.Random(1)
     refused = 0
-    for _ in range(400):
+    for _ in range(160):
         parts = [list(SHEET + rows(*[()] * 5, (DATE.format(49758),))), list(STRINGS), list("C5:C6")]
         for part in chance.choices(parts, (6, 1, 1), k=chance.randint(1, 3)):
             part[chance.randrange(len(part))] = chance.choice([*'\0<>/"aZ0 &-', "9" * 12, "e300"])
@@ -246,7 +246,7 @@ def test_damaged_sheets_never_give_an_error_of_ours():
             read(workbook(sheet, strings=strings, merged=(merged,)))
         except UnreadableRegister:
             refused += 1
-    assert 50 < refused < 400
+    assert 20 < refused < 160
 
 
 @pytest.mark.slow

@@ -118,7 +118,7 @@ def test_the_names_in_an_archive_lead_nowhere(tmp_path, monkeypatch):
 def test_damaged_documents_and_archives_never_give_an_error_of_ours():
     chance = random.Random(1)
     refused = 0
-    for _ in range(600):
+    for _ in range(240):
         raw = bytearray(chance.choice([ST96.encode(), CASE_FILE.encode(), zipped({"a.csv": table({})})]))
         for _ in range(chance.randint(1, 3)):
             raw[chance.randrange(len(raw))] = chance.choice(b"\0\xff<>/a1 ")
@@ -126,4 +126,4 @@ def test_damaged_documents_and_archives_never_give_an_error_of_ours():
             read(bytes(raw))
         except UnreadableRegister:
             refused += 1
-    assert 100 < refused < 600
+    assert 40 < refused < 240

@@ -82,14 +82,10 @@ def ask(result, **question):
 
 
 @pytest.mark.slow
-def test_the_outputs_of_a_drawn_story_agree():
-    assert find_contradictions(played(draw_dealing_story(17)), Counter()) == []
-
-
-@pytest.mark.slow
 def test_the_outputs_of_drawn_stories_agree_and_all_are_compared():
+    """These seeds together reach every output on every topic. `tests/campaigns/contradictions.py` searches further."""
     comparisons = Counter()
-    for seed in range(1, 61):
+    for seed in (2, 6, 11, 17):
         assert find_contradictions(played(draw_dealing_story(seed)), comparisons) == [], seed
 
     for topic, outputs in OUTPUTS_BY_TOPIC.items():

@@ -52,7 +52,7 @@ def test_every_use_case_has_a_scenario_and_every_stream_a_use_case():
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(13)
+@pytest.mark.sampled_in_ci(41)
 @pytest.mark.parametrize("row", ON_ONE_LEDGER, ids=lambda row: row.name)
 def test_an_answer_is_true_and_tells_what_a_run_under_hub_gives(row):
     result = played(row.name, *WITH_DATABASE.get(row.name, ()))
