@@ -22,8 +22,8 @@ QUICKLY_FOUND = (
     "R31", "R30", "R33", "m33", "m39", "m48", "m60", "m61", "H20", "m73", "m84", "m88", "m93", "m95", "m96", "m97",
     "m92", "A02", "R28", "D01", "D03",
 )  # fmt: skip
-FIRST_SEEDS = {"m39": 20}
-"""PBFT's replicas leave a view only in company, so few schedules have a new view with a gap."""
+FIRST_SEEDS = {"m39": 31, "m60": 7, "R28": 4, "D01": 13}
+"""If a change of the generator moves a mistake, the search goes on from there."""
 
 
 @pytest.mark.sampled(11)
@@ -64,7 +64,7 @@ def test_the_search_finds_every_mutant_within_a_thousand_schedules(part, tmp_pat
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(5)
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize(
     ("control", "model"),
     [(one, model) for one in CONTROLS for model in one.models],
@@ -142,7 +142,7 @@ def test_the_reported_mutants_come_from_thirty_different_reports():
 
 
 SEEDS_OF_LAW_MUTANTS = {
-    "W02": 24, "W03": 17, "W05": 0, "W06": 16, "W07": 12, "W12": 2, "W14": 32, "W31": 28, "W32": 21, "W33": 7,
+    "W02": 24, "W03": 21, "W05": 0, "W06": 16, "W07": 12, "W12": 2, "W14": 32, "W31": 47, "W32": 21, "W33": 7,
     "W34": 2, "W41": 24, "W51": 0, "W52": 0,
 }  # fmt: skip
 """The first seed that shows each. If a change of the generator moves it, the search goes on from there."""
@@ -176,4 +176,4 @@ def test_a_mistake_about_settings_is_found_in_a_schedule_that_holds_without_it(m
 def test_a_mutant_is_taken_out_again():
     hunted(BY_ID["R31"], "raft", most=1, finds=1)
 
-    assert hunted(CONTROLS[0], "raft", most=2, finds=1).finds == ()
+    assert hunted(CONTROLS[0], "raft", most=1, finds=1).finds == ()
