@@ -47,7 +47,8 @@ def test_the_lines_are_pairs_whose_chinese_takes_only_values_of_its_english():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ["three-offices", "second-ledger"])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("name", ["second-ledger", "three-offices"])
 def test_the_chinese_sheet_of_advice_and_of_a_comparison_has_no_english_sentence(name):
     page = Workbench().page("zh", name, find_scenario(name).raw.decode(), {}, seeds=1)
     assert english_sentences(page) == []
