@@ -68,4 +68,4 @@ def test_redirected_chinese_can_be_read(tmp_path, code_page, written_in):
     command = (sys.executable, "-m", "ipchain", "run", "small.ipchain.yaml", "--lang", "zh")
     settings = os.environ | {"PYTHONIOENCODING": code_page, "PYTHONUTF8": "0"}
     said = subprocess.run(command, cwd=tmp_path, env=settings, capture_output=True, check=True).stdout
-    assert "账本" in said.decode(written_in)
+    assert "共识" in said.decode(written_in)
