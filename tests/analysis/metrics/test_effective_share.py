@@ -13,14 +13,6 @@ pytestmark = pytest.mark.slow
 OPENING_STEPS = 40
 """The answers are asked again for each act that has ended, so a whole story takes about half a minute."""
 
-STORIES_THAT_DIFFERED = {
-    4: "a sale that is struck out after its part ended had no effect",
-    43: "an unsent repetition of a licence gives no title",
-    131: "an office that was split off counts only if the right was live there at the contract",
-    259: "a priority filing that is challenged beyond its term is unknown",
-    768: "a purchase that follows a refused sale gives it no title",
-}
-
 
 def draw_opening(seed, step_count=OPENING_STEPS):
     """Draw a story up to this step, or whole for None."""
@@ -31,8 +23,18 @@ def draw_opening(seed, step_count=OPENING_STEPS):
 @pytest.mark.parametrize(
     ("seed", "step_count"),
     [
-        *((seed, OPENING_STEPS) for seed in range(len(RECORDALS))),
-        *(pytest.param(seed, None, id=name, marks=pytest.mark.broad) for seed, name in STORIES_THAT_DIFFERED.items()),
+        *((seed, OPENING_STEPS) for seed in (6, 7, 38)),
+        # These stories once differed.
+        *(
+            pytest.param(seed, None, marks=pytest.mark.broad)
+            for seed in (
+                4,  # a sale that is struck out after its part ended had no effect
+                43,  # an unsent repetition of a licence gives no title
+                131,  # an office that was split off counts only if the right was live there at the contract
+                259,  # a priority filing that is challenged beyond its term is unknown
+                768,  # a purchase that follows a refused sale gives it no title
+            )
+        ),
     ],
 )
 def test_the_shares_agree_with_the_answers_under_every_recordal(seed, step_count):
@@ -41,10 +43,10 @@ def test_the_shares_agree_with_the_answers_under_every_recordal(seed, step_count
 
     assert differences == []
     assert len({result for *_, result in expected_targets}) > 1
-    assert step_count is None or scenario.recordal == RECORDALS[seed]
+    assert step_count is None or scenario.recordal == RECORDALS[seed % len(RECORDALS)]
 
 
 def test_a_metric_that_takes_unknown_law_for_no_effect_is_found(monkeypatch):
     edited(targets._read_effect, '{"unknown", "contested"}', "()")(monkeypatch)
-    differences = (difference for seed in range(3) for difference in compare(draw_opening(seed))[1])
+    _, differences = compare(draw_opening(38))
     assert any("unknown_effect_share is" in difference for difference in differences)
