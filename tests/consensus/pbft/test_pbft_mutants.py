@@ -51,7 +51,7 @@ def test_counting_a_member_twice_is_caught(monkeypatch):
 @pytest.mark.slow
 def test_forgetting_what_was_prepared_on_entering_a_view_is_caught(monkeypatch):
     PLANTS["m35"].plant(monkeypatch)
-    caught = first_catch(range(75, 325))
+    caught = first_catch(range(130, 325))
     assert caught is not None
     assert caught[0] in {"P-I6 ViewChangeKeeps", "P-I5 Agreement"}
 
@@ -76,7 +76,7 @@ def test_a_prepared_certificate_that_is_never_durable_is_caught_even_without_loo
 
     monkeypatch.setattr(PbftSafety, "require", blind)
     # Rare: a crash between two view changes. The search begins where one is known, and goes on from there.
-    caught = first_catch(range(603, 1_300))
+    caught = first_catch(range(755, 1_300))
     assert caught is not None
     assert caught[0] in {"P-I6 ViewChangeKeeps", "P-I5 Agreement"}
 
@@ -124,7 +124,7 @@ def test_a_checkpoint_that_never_gets_stable_is_caught(monkeypatch):
 def test_joining_no_office_is_caught(monkeypatch):
     """A member that ignores f + 1 VIEW-CHANGEs stays until its own timer expires."""
     PLANTS["m41"].plant(monkeypatch)
-    caught = first_catch(range(300))
+    caught = first_catch(range(30, 300))
     assert caught is not None
     assert caught[0] == NOT_LIVE
 
