@@ -100,10 +100,11 @@ def test_a_stored_run_opens_with_its_results_and_stays_unchanged(open_run, relea
 def test_a_stored_comparison_keeps_its_options_and_means(open_run, release, name):
     run = open_run(name, release)
     figure = read_json(run, "summary.json")["figures"][0]
+    figure_name = figure.get("term") or figure["name"]  # 0.9.0 has no `term`
     comparison = ipchain.compare(run)
 
     assert comparison.made == 0
-    assert list(comparison.summary(figure["term"])["estimate"]) == [cell["mean"]["value"] for cell in figure["cells"]]
+    assert list(comparison.summary(figure_name)["estimate"]) == [cell["mean"]["value"] for cell in figure["cells"]]
 
 
 def test_a_certificate_that_has_an_id_for_its_owner_verifies(open_run):
