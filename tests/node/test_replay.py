@@ -142,3 +142,20 @@ def test_what_is_no_recording_is_told_so(tmp_path, capfd):
     assert main(["replay", str(tmp_path / "nowhere")]) == 2
     (tmp_path / f"EM{SUFFIX}").unlink()
     assert main(["replay", str(tmp_path)]) == 5
+
+
+@pytest.mark.asyncio
+async def test_a_recording_replays_after_the_office_has_signed_a_certificate(tmp_path):
+    with open_network(tmp_path, ("EM",), "raft") as network:
+        async with network.run_in_process("EM", recordings_folder=tmp_path / "lives"), network.client("EM") as client:
+            for number in (1, 2):
+                await client.hand_in(DAY, str(number), mark(number))
+                await until(partial(has_committed_all, client))
+                assert await client.certificate_file(f"mark-{number}", DAY)
+
+    (recording,) = (tmp_path / "lives").iterdir()
+    assert replay(recording).difference is None
+
+
+async def has_committed_all(client):
+    return (await client.standing()).waiting == 0
