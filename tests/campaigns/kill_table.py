@@ -12,7 +12,7 @@ for again without each class of faults in `--without`. A whole run ends with a s
 and runs nothing. `--go-on` leaves out mutants that were found before, and gives the others new schedules. `--reported`
 takes the mistakes of `reported_mutants` instead; their first search is in `reported.json`, which is never overwritten.
 `--reported 2` takes those of `held_out_mutants`, with `held_out.json`. `--known-seeds` begins each search at the
-seed that found the mutant in the stored table, as CI does; its counts say nothing about the speed of the search.
+seed that found the mutant in the stored table; its counts say nothing about the speed of the search.
 
 A line gives the median and the 90th percentile of the schedules that the searches for a mutant took, the processor time
 of one search, and the checks that failed, the most frequent first. Checks in brackets are not those that the mutant

@@ -1,8 +1,6 @@
 """A small scenario with two linked ledgers, to which a test adds its own keys."""
 
 import re
-import subprocess
-import sys
 
 from ipchain.foundation.trace import OnLedger, StepDecided
 from ipchain.scenario.loader import parse
@@ -58,10 +56,3 @@ def seen(result, kind):
 
 
 INPUTS = ROOT / "tests/simulator/linked_ledgers/inputs"
-
-
-def command(*words, cwd):
-    done = subprocess.run(
-        (sys.executable, "-m", "ipchain", *words), cwd=cwd, capture_output=True, text=True, check=False
-    )
-    return done.returncode, done.stdout + done.stderr
