@@ -153,6 +153,7 @@ def test_a_network_is_restored_from_one_backup(command, model):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @of(*SINCE_0_6)
 def test_a_recovered_network_continues_and_knows_its_contracts(command, monkeypatch):
     monkeypatch.chdir("recovered")
