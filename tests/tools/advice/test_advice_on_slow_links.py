@@ -102,7 +102,7 @@ def test_nothing_fits_because_of_the_links_and_only_after_longer_timeouts_which_
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(
     ("text", "model_name", "need", "limit"),
     [

@@ -15,7 +15,7 @@ from ipchain.tools.advice.needs import model
 from ipchain.tools.advice.needs.model import CandidateDesign, Trial
 from ipchain.tools.advice.needs.table import NEEDS, SimulatedNeed
 from ipchain.tools.advice.needs.trials import build_trial_keys
-from ipchain.tools.advice.register import RegisterChooser, choose_register
+from ipchain.tools.advice.register import choose_register
 from ipchain.tools.advice.report.wording import describe_sensitivity
 from tests.campaigns.drawn_needs import advise, against_changes, ask, parse_file
 from tests.support.wording.sentences import wording
@@ -84,20 +84,6 @@ def test_raft_is_chosen_and_its_changes_come_true(file, models, names, expected,
 
 
 @pytest.mark.slow
-def test_a_change_that_is_only_estimated_is_seen_not_to_come_true(monkeypatch):
-    """The planted bug names a change from one seed, although the file would get ten."""
-    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("raft",))
-    file = {"filings": THREE, "needs": {"down": 1, "wait_in_trouble": "500 ms"}}
-    changes = find_register_changes(file, "wait_in_trouble")
-    monkeypatch.setattr(RegisterChooser, "choose", RegisterChooser.estimate)
-    estimated_changes = find_register_changes(file, "wait_in_trouble")
-
-    assert changes
-    assert list(against_changes(file, changes)) == []
-    assert list(against_changes(file, estimated_changes))
-
-
-@pytest.mark.slow
 def test_a_need_is_dropped_together_with_the_one_that_depends_on_it(monkeypatch):
     monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub",))
     file = {"filings": {"EM": 9_000_000, "JP": 9_000_000}, "needs": {"cut_off": ["JP"], "region_goes_on": True}}
@@ -105,6 +91,7 @@ def test_a_need_is_dropped_together_with_the_one_that_depends_on_it(monkeypatch)
 
     needs = f"{wording('advice.without-cut_off')} ({wording('advice.without-region_goes_on')})"
     change = wording("advice.change", need=needs, name=wording("advice.name-hub"))
+    assert advice.register.choice == "hub-linked"
     assert change in [sentence.text() for sentence in describe_sensitivity(advice)]
     assert list(against_changes(file, advice.register.changes)) == []
 

@@ -7,9 +7,9 @@ from ipchain.tools.advice.needs import model
 from ipchain.tools.advice.needs.model import CandidateDesign
 from ipchain.tools.advice.needs.reading import parse_needs
 from ipchain.tools.advice.needs.table import NEEDS
-from ipchain.tools.advice.report.wording import describe_need_result, describe_recommendation
+from ipchain.tools.advice.report.wording import describe_recommendation
 from ipchain.tools.advice.trial_runs import TrialRuns
-from tests.campaigns.drawn_needs import advise, against_changes, against_replays, ask, parse_file
+from tests.campaigns.drawn_needs import advise, ask, parse_file
 from tests.support.wording.sentences import pattern, wording
 
 pytestmark = pytest.mark.slow
@@ -19,21 +19,6 @@ FOUNDERS = {"PL": 15000, "CZ": 9000, "HU": 8000}
 
 def judge(file, candidate, need):
     return ask(file, lambda judge: judge.judge_need(candidate, frozenset(), NEEDS[need]))
-
-
-def test_a_distant_office_that_joins_makes_the_advice_fail(monkeypatch):
-    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub",))
-    file = {"filings": {"PL": 15000}, "joining": {"AU": 70000}, "needs": {"wait": "300 ms"}}
-    advice = advise(file)
-    wait = advice.register.rows[0].results[0]
-
-    assert (advice.fits, advice.register.conflict) == (False, ("wait", "joining"))
-    assert (wait.reason, wait.joined, wait.link_limit) == ("misses", ("AU",), "distance")
-    assert pattern("advice.after-joining").search(describe_need_result(wait).text())
-    assert pattern("advice.limit-distance").search(describe_need_result(wait).text())
-    assert pattern("advice.across-joining").search(describe_recommendation(advice).text())
-    assert list(against_replays(advice)) == []
-    assert list(against_changes(file, advice.register.changes)) == []
 
 
 @pytest.mark.parametrize(

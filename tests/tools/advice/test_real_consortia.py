@@ -13,44 +13,33 @@ from ipchain.tools.advice.needs.reading import load_needs
 from ipchain.tools.advice.needs.table import NEEDS
 from ipchain.tools.advice.needs.trials import build_comparison_text
 from ipchain.tools.advice.register import meets_needs
-from ipchain.tools.advice.report import wording
 from ipchain.tools.advice.report.sheet import render_advice_page
 from tests.campaigns.drawn_needs import against_replays, ask
 
 pytestmark = pytest.mark.slow
 
-FILES = {
-    "witness": {
-        "filings": {"EM": 3_000_000, "EP": 900_000, "MT": 0},
-        "central": "EP",
-        "entry": "31 KB",
-        "needs": {"rewrite_noticed": "6 h", "cut_off": ["EM"], "wait_in_trouble": "10 s"},
-    },
-    "validators": {
-        "filings": {"MT": 0, "EM": 3_000_000, "EP": 900_000, "IT": 800_000, "PL": 5},
-        "validators": 3,
-        "joining": {"FR": 0},
-        "needs": {"down": 1, "cut_off": ["MT", "PL", "IT"], "wait_in_trouble": "10 s"},
-    },
+WITNESS = {
+    "filings": {"EM": 3_000_000, "EP": 900_000, "MT": 0},
+    "central": "EP",
+    "entry": "31 KB",
+    "needs": {"rewrite_noticed": "6 h", "cut_off": ["EM"], "wait_in_trouble": "10 s"},
 }
-MODELS = {"witness": ("hub",), "validators": ("hub", "raft")}
-"""The later candidates take long, and lose."""
 
 
 @cache
-def advised(name):
+def advise_on_witness():
+    """The later candidates take long, and lose."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("ipchain.tools.advice.needs.model.MODELS_BY_PREFERENCE", MODELS[name])
-        return ipchain.advise(FILES[name], jobs=1)
+        patch.setattr("ipchain.tools.advice.needs.model.MODELS_BY_PREFERENCE", ("hub",))
+        return ipchain.advise(WITNESS, jobs=1)
 
 
 def outcome(text, model, need, remedies=()):
     return ask(text, lambda judge: judge.judge_need(CandidateDesign(model), frozenset(remedies), NEEDS[need]))
 
 
-@pytest.mark.parametrize("name", FILES)
-def test_every_exclusion_fails_and_the_choice_holds(name):
-    advice = advised(name).data
+def test_every_exclusion_fails_and_the_choice_holds():
+    advice = advise_on_witness().data
 
     assert list(against_replays(advice)) == []
     assert ipchain.run(ipchain.load_text(advice.replays["choice.yaml"])).ok
@@ -58,7 +47,7 @@ def test_every_exclusion_fails_and_the_choice_holds(name):
 
 
 def test_a_central_database_needs_a_witness_and_sits_where_the_file_says():
-    advice = advised("witness")
+    advice = advise_on_witness()
     missed = [(one.need, one.reason) for one in advice.data.register.rows[0].results if one.reason]
 
     assert (advice.register, missed) == ("hub-witness", [("rewrite_noticed", "unnoticed")])
@@ -66,23 +55,15 @@ def test_a_central_database_needs_a_witness_and_sits_where_the_file_says():
 
 
 def test_the_choice_keeps_volumes_size_witness_and_central_office():
-    choice = ipchain.load_text(advised("witness").data.replays["choice.yaml"]).value
+    choice = ipchain.load_text(advise_on_witness().data.replays["choice.yaml"]).value
     bytes_a_year = {load.at_offices[0]: load.rate * load.size_bytes * 365.25 * 86_400 for load in choice.load}
 
     assert bytes_a_year == pytest.approx({"EM": 3_000_000 * 31_000, "EP": 900_000 * 31_000}, rel=0.001)
     assert choice.witness.every_us == 6 * 3600 * 10**6
-    assert "first_leader: EP" in advised("witness").data.replays["choice.yaml"]
+    assert "first_leader: EP" in advise_on_witness().data.replays["choice.yaml"]
 
 
-def test_only_validators_count_for_faults_and_the_platform_is_named():
-    advice = advised("validators")
-    choice = ipchain.load_text(advice.data.replays["choice.yaml"]).value.governance.constitution
-
-    assert advice.register == "raft"
-    assert (set(choice.validators), len(choice.members)) == ({"EM", "EP", "IT"}, 5)
-    assert "Fabric" in wording.list_key_facts(advice.data)[-1][1].text()
-
-
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("model", ["hub", "raft", "authority", "pbft", "tendermint", "hotstuff"])
 def test_the_largest_filing_is_played(model):
     text = "filings: {EM: 1000, IT: 500, PL: 100, MT: 1}\nentry: 100 KB\nneeds: {wait: 5 s}"

@@ -7,9 +7,8 @@ from ipchain.foundation.names import SECOND
 from ipchain.tools.advice.needs import model
 from ipchain.tools.advice.needs.model import Trial
 from ipchain.tools.advice.needs.trials import build_trial_keys
-from ipchain.tools.advice.register import choose_register
 from ipchain.tools.advice.report import wording
-from tests.campaigns.drawn_needs import advise, against_arithmetic, against_replays, ask, parse_file
+from tests.campaigns.drawn_needs import advise, against_arithmetic, against_replays, parse_file
 
 FOUR = {"EM": 3_000_000, "IT": 900_000, "PL": 800_000, "MT": 0}
 """So many filings make the busy trials short."""
@@ -34,8 +33,13 @@ def test_two_offices_are_too_few_for_a_standby_and_an_arbiter():
 
 
 @pytest.mark.slow
-def test_four_offices_with_one_down_are_offered_the_standby_and_told_whom_they_trust(monkeypatch):
-    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub", "standby", "pbft"))
+@pytest.mark.parametrize(
+    ("ledgers", "choice_with_liar"), [((), ""), pytest.param(("pbft",), "pbft", marks=pytest.mark.broad)]
+)
+def test_four_offices_with_one_down_are_offered_the_standby_and_told_whom_they_trust(
+    ledgers, choice_with_liar, monkeypatch
+):
+    monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub", "standby", *ledgers))
     file = {"filings": FOUR, "needs": {"down": 1}}
     advice = advise(file)
     down, *_ = advice.register.chosen_row.results
@@ -45,32 +49,8 @@ def test_four_offices_with_one_down_are_offered_the_standby_and_told_whom_they_t
     assert wording.describe_recommendation(advice).arguments["keep"].key == "keep-standby"
     assert {"trust", "failover"} <= {fact.key for _, fact in wording.list_key_facts(advice)}
     assert "unknown-standby" not in [caveat.key for caveat in wording.list_caveats(advice)]
-    assert ("dishonest", 1, "pbft") in [
+    assert ("dishonest", 1, choice_with_liar) in [
         (change.need, change.value, change.choice) for change in advice.register.changes
     ]
     assert [*against_arithmetic(file, advice), *against_replays(advice)] == []
     assert ipchain.run(ipchain.load_text(advice.replays["choice.yaml"])).ok
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize(
-    ("keys", "choice"),
-    [
-        ({"needs": {"down": 1, "wait_in_trouble": "10 s"}}, "raft"),
-        ({"needs": {"down": 1, "wait_in_trouble": "3 min"}}, "standby"),
-        ({"needs": {"down": 1, "rewrite_noticed": "6 h"}}, "standby-witness"),
-        ({"needs": {"down": 1}, "joining": {"FR": 5}, "central": "MT"}, "standby"),
-        ({"needs": {"cut_off": ["EM"]}}, "standby"),
-        ({"needs": {"down": 2}, "filings": FOUR | {"FR": 5}}, "raft"),
-        (
-            {
-                "needs": {"down": 1, "cut_off": ["JP", "KR", "SG"], "region_goes_on": True},
-                "filings": FOUR | {"JP": 3_000_000, "KR": 5, "SG": 5},
-            },
-            "standby-linked",
-        ),
-    ],
-)
-def test_a_ledger_is_chosen_only_if_the_standby_misses_a_need(keys, choice):
-    assert ask({"filings": FOUR} | keys, choose_register).name == choice

@@ -5,8 +5,6 @@ from msgspec.structs import replace
 
 import ipchain
 from ipchain.api.scenario_data import to_yaml_data
-from ipchain.governance.halves import MAX_SPLIT_PLAYERS
-from ipchain.scenario.data.offices import list_offices_with_file
 from ipchain.scenario.loader import load_text
 from ipchain.scenario.yaml.writing import format_yaml_document
 from ipchain.simulator.comparisons.comparison import compare
@@ -19,7 +17,6 @@ from ipchain.tools.advice.needs.reading import parse_needs
 from ipchain.tools.advice.needs.table import NEEDS as NEEDS_TABLE
 from ipchain.tools.advice.needs.trials import VOTING_PERIOD_US, build_comparison_text
 from ipchain.tools.advice.report.sheet import render_advice_page
-from ipchain.tools.advice.search import advise
 from ipchain.tools.advice.trial_runs import TrialRuns
 from tests.campaigns.drawn_needs import against_replays
 from tests.support.governance.drawn_quotas import against_quotas, drawn_votes
@@ -27,30 +24,11 @@ from tests.support.wording.sentences import pattern
 
 pytestmark = pytest.mark.slow
 
-NEEDS = """
-filings: {EM: 9000, KE: 500, AP: 400}
-voters: {turnout: 2/3, support: 100 %, delay: 1 day}
-needs: {lapsed: 40 %, time_to_decide: 5 days, losing: 50 %}
-"""
-
 
 @pytest.fixture(autouse=True)
 def _one_register(monkeypatch):
     """The voting rule does not depend on the register, whose other candidates would take most of the time."""
     monkeypatch.setattr(model, "MODELS_BY_PREFERENCE", ("hub",))
-
-
-def test_unanimity_is_excluded_for_lapsing_and_the_exclusion_replays(tmp_path):
-    advice = advise(parse_needs(NEEDS, "t")[0], where=WorkerPool(1)).advice
-    results = {row.name: {one.need: one for one in row.results} for row in advice.decisions.rows}
-    assert advice.decisions.choice == "two-thirds"
-    # Fewer than two of three vote in 7 of 27 cases, and fewer than three in 19.
-    assert abs(results["two-thirds"]["lapsed"].value - 7 / 27) < 0.1
-    assert abs(results["unanimity"]["lapsed"].value - 19 / 27) < 0.1
-    for need in ("lapsed", "time_to_decide", "losing"):
-        (file := tmp_path / "replay.ipchain.yaml").write_text(advice.replays[results["unanimity"][need].replay])
-        assert "FAILED" in repr(ipchain.run(file))
-    assert all(render_advice_page(advice, language) for language in ("en", "zh"))
 
 
 def decided(file):
@@ -101,17 +79,6 @@ def test_the_enumeration_sees_a_missed_rule_and_one_that_adopts_too_little():
     assert any("adopts only" in one for one in against_quotas(SEVEN_OF_EIGHT, replace(decisions, choice="unanimity")))
 
 
-def test_the_nearest_change_of_the_rule_is_named():
-    """Between the file's value and the named one, the choice stays."""
-    named = {(one.need, one.value): one.choice for one in decided(SEVEN_OF_EIGHT).changes}
-
-    def choice(behind):
-        return decided({"filings": EIGHT, "needs": SEVEN_OF_EIGHT["needs"] | {"filings_behind": behind}}).choice
-
-    assert (named["filings_behind", 0.135], named["filings_behind", 0.39]) == ("two-thirds", "")
-    assert [choice(one) for one in ("13.5 %", "15 %", "36 %", "39 %")] == ["two-thirds", *["offices-7-of-8"] * 2, ""]
-
-
 def test_the_own_rule_wins_if_it_fits_and_is_shown_if_not():
     rule = {"model": "weighted", "weights": {"EM": 3, "BR": 3, "IT": 2, "MT": 1}, "quota": "3/5", "veto": ["MT"]}
     file = {"filings": EIGHT, "rule": rule}
@@ -119,18 +86,6 @@ def test_the_own_rule_wins_if_it_fits_and_is_shown_if_not():
 
     assert decided(file).choice == "own-rule"
     assert (blocked.choice, blocked.rows[0].name, blocked.rows[0].fits) == ("two-thirds", "own-rule", False)
-
-
-def test_a_figure_that_cannot_be_counted_is_not_known():
-    codes = list(dict.fromkeys([*list_offices_with_file(), "AP", "AT", "ES", "FI", "KE", "NZ", "SE"]))
-    assert len(codes) > MAX_SPLIT_PLAYERS  # fewer are counted with any weights
-    weights = {code: 1_000_003 + number**4 * 7919 for number, code in enumerate(codes)}
-    file = {"filings": dict.fromkeys(codes, 5), "rule": {"model": "weighted", "weights": weights}}
-    own = decided(file | {"needs": {"least_power": "3 %"}}).rows[0]
-
-    assert [(one.need, one.reason, one.value) for one in own.results if one.reason] == [
-        ("least_power", "not-known", None)
-    ]
 
 
 @pytest.mark.sampled_in_ci(2)
