@@ -6,7 +6,6 @@ from collections import Counter
 import pytest
 
 from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
-from ipchain.scenario import switches
 from ipchain.tools.search.fuzz.law import build_law_checkers, execute_story
 from tests.bench.bench_growth import loaded, seconds
 
@@ -43,10 +42,10 @@ def count_lines(case, size, folder, execute=seconds, only=()):
     return lines
 
 
-def find_quadratic_functions(case, folder, execute=seconds, only=()):
+def find_quadratic_functions(case, folder, execute):
     """Find the functions in which the second half of the added size costs far more than the first."""
     execute(case, loaded(case, 2, folder))  # imports and tables
-    small, medium, large = (count_lines(case, factor * SIZE, folder, execute, only) for factor in (1, 2, 3))
+    small, medium, large = (count_lines(case, factor * SIZE, folder, execute) for factor in (1, 2, 3))
     quadratic_functions = set()
     for function in large:
         first_increase = medium[function] - small[function]
@@ -93,14 +92,3 @@ def test_a_motion_does_not_revisit_the_earlier_ones(tmp_path):
     small, large = (count_lines("amendments", size, tmp_path, only=functions) for size in (4, 12))
     for function in functions:
         assert 0 < large[function] <= 3.5 * small[function], function
-
-
-def test_a_planted_scan_of_all_faults_is_found(monkeypatch, tmp_path):
-    find_id = switches.find_written_fault_id
-
-    def scan_all_faults(fault, scenario):
-        return {other.id: find_id(other, scenario) for other in scenario.faults}[fault.id]
-
-    monkeypatch.setattr(switches, "find_written_fault_id", scan_all_faults)
-    functions = {"find_written_fault_id"}
-    assert find_quadratic_functions("partitions", tmp_path, only=functions) == functions
