@@ -94,7 +94,7 @@ def find_markers(files):
 
 @pytest.mark.parametrize(
     ("arguments", "exit_code"),
-    [("story", 0), ("both --jobs 1", 1), ("both --where holdings=first --seed 1", 1), ("later", 0)],
+    [("story", 0), ("both --jobs 1", 1), ("both --where holdings=first --seed 1 --jobs 1", 1), ("later", 0)],
     ids=["run", "comparison", "one-option", "but-for"],
 )
 def test_an_archive_has_no_unused_input_and_reproduces(author, arguments, exit_code):

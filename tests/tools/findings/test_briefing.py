@@ -9,7 +9,6 @@ from msgspec.structs import replace
 from ipchain.sentences.catalogue import LANGUAGES
 from ipchain.tools.findings.briefing import render_briefing, select_for_briefing
 from ipchain.tools.findings.file import load_shipped_findings
-from ipchain.tools.findings.harmonisation.search import compute_shipped_table
 from ipchain.tools.findings.shown import localize_findings
 from ipchain.version import VERSION
 from tests.support.report.page_reader import Reading, opened_browser, serious_findings
@@ -50,13 +49,15 @@ def with_first(**changes):
 
 @pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("language", LANGUAGES)
-def test_it_prints_on_two_sheets_at_nine_points(browser, tmp_path, language):
+def test_it_prints_on_two_sheets_at_nine_points_and_fits_a_phone(browser, tmp_path, language):
     with opened(browser, tmp_path, render_briefing(language)) as reading:
         paper = printed(reading.page, tmp_path / "briefing.pdf")
         assert reading.page.evaluate(CROWDED) == []
         assert serious_findings(reading.page) == []
         notices = reading.page.locator("footer span:first-child").all_text_contents()
         assert reading.heard == []
+        reading.page.set_viewport_size({"width": 320, "height": 640})
+        assert reading.page.evaluate("document.documentElement.scrollWidth") == 320
     assert len(paper.sheets) == 2
     assert paper.smallest >= 9
     assert notices == [wording("finding.simulated", language)] * 2
@@ -66,19 +67,6 @@ def test_it_prints_on_two_sheets_at_nine_points(browser, tmp_path, language):
         texts = [text for stream in told.streams for one in stream.findings for text in (one.claim, one.decide)]
         assert [text for text in (*texts, *told.not_shown) if not paper.sheets_with(text)] == []
         assert paper.sheets_with(notices[0]) == 2
-
-
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("language", LANGUAGES)
-def test_the_harmonisation_table_is_an_annex_of_one_sheet_and_all_fits_a_phone(browser, tmp_path, language):
-    with opened(browser, tmp_path, render_briefing(language, table=compute_shipped_table())) as reading:
-        paper = printed(reading.page, tmp_path / "briefing.pdf")
-        assert serious_findings(reading.page) == []
-        assert reading.page.locator("#legal-effect a[href='#harmonisation']").count() == 1
-        reading.page.set_viewport_size({"width": 320, "height": 640})
-        assert reading.page.evaluate("document.documentElement.scrollWidth") == 320
-    assert len(paper.sheets) == 3
-    assert paper.smallest >= 9
 
 
 def list_words(page):

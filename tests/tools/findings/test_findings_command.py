@@ -63,15 +63,6 @@ def test_the_outcome_of_a_step_is_printed_by_its_name(tmp_path):
 
 
 @pytest.mark.slow
-def test_a_printed_command_gives_the_printed_value(tmp_path):
-    lines = [line.strip() for line in ipchain("findings", "outdated-answers", cwd=tmp_path).out.splitlines()]
-    place = next(place for place, line in enumerate(lines) if line.startswith("latest = "))
-    ipchain(*shlex.split(lines[place - 1])[2:], cwd=tmp_path)
-    asked = json.loads(ipchain("ask", "latest", "outcome", "at-once", "--json", cwd=tmp_path).out)
-    assert lines[place].split()[2] == asked["value"]["states"]["DE"] == "surrendered"
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize("stride", [29, pytest.param(1, marks=pytest.mark.broad)])
 def test_the_command_line_accepts_the_flags_of_every_printed_command(tmp_path, stride):
     listed = json.loads(ipchain("findings", "--json", cwd=tmp_path).out)

@@ -124,7 +124,7 @@ def test_a_changed_copy_runs_without_a_flag(tmp_path):
     copy.write_text(copy.read_text().replace("796 h", "3996 h").replace("1-20", "1"))
 
     one_year = ("--where", "trial=database", "--where", "faults=independent")
-    assert commands.ipchain("run", copy.name, *one_year, cwd=tmp_path).code == 0
+    assert commands.ipchain("run", copy.name, *one_year, "--jobs", "1", cwd=tmp_path).code == 0
 
 
 @pytest.mark.parametrize("language", ["en", "zh"])

@@ -45,7 +45,8 @@ def test_the_guide_runs_as_printed(tmp_path):
 
 
 @pytest.mark.slow
-def test_network_up_requires_tokens_unless_it_is_told_otherwise_also_of_running_gateways(tmp_path):
+@pytest.mark.parametrize("loses_token", [False, pytest.param(True, marks=pytest.mark.broad)])
+def test_network_up_requires_tokens_unless_it_is_told_otherwise_also_of_running_gateways(tmp_path, loses_token):
     (tmp_path / "pilot.ipchain.yaml").write_text("ipchain: 1\ntitle: Pilot\noffices: [AU]\n")
 
     def read_without_token(*words):
@@ -59,8 +60,9 @@ def test_network_up_requires_tokens_unless_it_is_told_otherwise_also_of_running_
     try:
         assert read_without_token("--no-require-token") == 200
         assert read_without_token() == 401
-        (tmp_path / "network/offices/AU/gateway-token").unlink()
-        assert read_without_token() == 401, "a deleted main token is replaced"
+        if loses_token:
+            (tmp_path / "network/offices/AU/gateway-token").unlink()
+            assert read_without_token() == 401, "a deleted main token is replaced"
     finally:
         ipchain("network", "down", cwd=tmp_path)
 

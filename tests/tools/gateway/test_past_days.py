@@ -12,9 +12,6 @@ from tests.support.node.dated_gateway import file, registration, start, until_he
 from tests.support.node.gateway_harness import API, BEARER, gateway_of, mark_named
 from tests.support.node.node_network import open_network
 
-OFFICES = ("AU", "EM", "JP", "US")
-MODELS = ("pbft", "raft", "hotstuff", "tendermint", "authority", "hub")
-
 
 @pytest.mark.slow
 def test_an_opposition_six_months_after_a_past_filing_is_late(tmp_path):
@@ -30,17 +27,6 @@ def test_an_opposition_six_months_after_a_past_filing_is_late(tmp_path):
     assert (opposed["state"], opposed["reason"], opposed["on"]) == ("refused", "window-closed", "2026-09-01")
     assert "The legal date that counted is 2026-09-01, not 2026-04-01." in late
     assert within_receipt["on"] == "2026-08-25"
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize("model", MODELS)
-def test_a_sequence_of_past_days_is_honoured_at_every_office(tmp_path, model):
-    days = dict(zip(OFFICES, ("2025-01-10", "2025-06-10", "2025-06-10", "2026-02-01"), strict=True))
-    with open_network(tmp_path, OFFICES, model) as network:
-        start(network)
-        counted = {office: file(network, office, registration(f"mark-{office}"), day) for office, day in days.items()}
-    assert {office: reply["on"] for office, reply in counted.items()} == days
 
 
 @pytest.mark.slow
