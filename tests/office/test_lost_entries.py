@@ -152,6 +152,7 @@ def test_without_probes_full_blocks_hide_the_loss(monkeypatch):
     assert run.list_lacking() == list(VALIDATORS)
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_a_lost_entry_misses_no_block_of_a_long_interval(monkeypatch, protocol):
     load = "{rate: 80 / h, at_offices: [QN], arrivals: evenly-spaced, from: 5 s, until: 55 s}"
@@ -172,6 +173,7 @@ LOSSES = {
 }
 
 
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 @pytest.mark.parametrize("loss", LOSSES)
 def test_any_message_of_the_repair_may_be_lost(monkeypatch, loss, protocol):
@@ -191,6 +193,7 @@ def test_a_validator_that_had_the_entry_gets_it_again_after_a_restart(monkeypatc
     assert not [office for office in run.list_lacking(since_us=25 * SECOND) if office in crashed]
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_an_entry_that_full_mempools_dropped_is_sent_again(monkeypatch, protocol):
     monkeypatch.setattr(ordered_mempool, "CAPACITY", 3)
@@ -230,6 +233,7 @@ def test_a_leader_that_pretends_to_have_an_entry_does_not_keep_it_from_the_other
     assert run.wait_us < 30 * SECOND
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 @pytest.mark.parametrize(
     ("consensus", "rate"), [(LONG_INTERVAL, "0.5 / s"), ("block_size: 1", "8 / s")], ids=["long interval", "overload"]
@@ -243,6 +247,7 @@ def test_on_lossless_links_a_waiting_entry_costs_one_probe_in_three_periods(monk
     assert not [event for _, event in run.trace.only(Sent) if event.kind == "RelayWanted"]
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_a_ledger_that_commits_within_a_period_sees_no_probe(monkeypatch, protocol):
     run = Run(monkeypatch, protocol)

@@ -97,6 +97,7 @@ def test_a_second_message_of_one_member_replaces_its_first_and_no_other():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("members", [4, 7])
 def test_drawn_schedules_hold_when_every_new_view_travels_in_brief(always_in_brief, members):
     asked = 0

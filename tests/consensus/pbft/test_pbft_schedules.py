@@ -43,6 +43,7 @@ def test_schedules_with_seven_members_hold_too():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("liar", [0, 1])
 def test_a_liar_among_four_breaks_nothing_in_drawn_schedules(liar):
     accused = Counter()

@@ -16,8 +16,9 @@ KNOWN_SEEDS = {"R38": 159}
 """Where the search begins for a mutant that shows late."""
 
 
-@pytest.mark.sampled(2)
-@pytest.mark.parametrize(("n", "seeds"), [(3, range(120)), (5, range(60))], ids=["three", "five"])
+@pytest.mark.parametrize(
+    ("n", "seeds"), [(3, range(120)), pytest.param(5, range(60), marks=pytest.mark.broad)], ids=["three", "five"]
+)
 def test_no_schedule_breaks_a_guarantee_and_the_rare_situations_do_occur(n: int, seeds: range):
     """The safety rules of `raft_guard` hold throughout, and the offices converge after the last fault heals."""
     seen: dict[str, int] = {}
@@ -32,6 +33,7 @@ def test_no_schedule_breaks_a_guarantee_and_the_rare_situations_do_occur(n: int,
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("n", "seeds"), [(3, range(60)), (5, range(40))], ids=["three", "five"])
 def test_members_come_and_go_and_the_lead_is_handed_over_under_the_same_faults(n: int, seeds: range):
     """The rules on membership changes and handovers hold too. At the end, the voters are the ledger's members."""

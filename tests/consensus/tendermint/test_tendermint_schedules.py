@@ -28,7 +28,8 @@ def test_sixty_drawn_schedules_break_no_predicate_and_decide_everything_after_he
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("liar", [0, 1])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("liar", [1, 0])
 def test_a_liar_among_four_breaks_nothing_in_drawn_schedules(liar):
     """Only a Byzantine office is ever accused."""
     accused = Counter()
