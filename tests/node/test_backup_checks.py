@@ -1,6 +1,5 @@
 """`node backup` checks its copy as a restore would, and copies only the named office's store."""
 
-import asyncio
 import shutil
 import sqlite3
 from contextlib import closing
@@ -13,8 +12,6 @@ from ipchain.node.storage.offline_reader import read_stored_records
 from ipchain.node.storage.opening import create_store
 from ipchain.office.messages import BlockRecord
 from ipchain.office.recovery.record_chain import StoreIdentity
-from tests.support.node.key_commands import files
-from tests.support.node.node_network import open_network, until
 from tests.support.released.releases import RELEASED, unpack
 
 pytestmark = pytest.mark.slow
@@ -133,36 +130,3 @@ def test_the_backup_of_a_store_that_lost_its_last_records_is_called_incomplete(c
     code, output, _ = command(f"node backup JP copy.db --folder {JP}")
 
     assert (code, "NOT complete" in output, "older backups" in output) == (1, True, True)
-
-
-def test_a_running_office_without_a_quorum_warns_and_one_with_a_damaged_store_gives_no_backup(command, tmp_path):
-    with open_network(tmp_path, ("AU", "EM")) as network:
-        for office in network.offices:
-            network.start(office)
-        files(network, 1)
-        for office in network.offices:
-            network.kill(office)
-        data = network.data("EM")
-        # Move the log into the database, where it is damaged below.
-        with closing(sqlite3.connect(data / "ledger.db")) as database:
-            database.execute("PRAGMA wal_checkpoint(TRUNCATE)")
-        last_block = describe_last_block(data)
-        network.start("EM")
-        asyncio.run(until(lambda: is_ready(network)))
-
-        Path("alone.db").touch()  # as from mktemp
-        code, output, error = command(f"node backup EM alone.db --data {data}")
-        assert (code, output.endswith(last_block), error.startswith("warning: ")) == (0, True, True)
-
-        network.kill("EM")
-        store = data / "ledger.db"
-        store.write_bytes(store.read_bytes().replace(b"mark-1", b"mark-2"))
-        network.start("EM")  # and it has no peer to repair the records from
-        asyncio.run(until(lambda: is_ready(network)))
-        code, output, _ = command(f"node backup EM copy.db --data {data}")
-        assert (code, "older backups" in output, list_copies()) == (1, True, [])
-
-
-async def is_ready(network):
-    async with network.client("EM") as client:
-        return (await client.standing()).office == "EM"

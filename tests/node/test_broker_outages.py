@@ -9,11 +9,13 @@ from tests.support.requirements import require
 
 
 @pytest.mark.slow
-def test_offices_that_start_before_their_broker_is_reachable_join_by_themselves():
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize(("rounds", "filings"), [(2, 9), (5, 27)])
+def test_offices_that_start_before_their_broker_is_reachable_join_by_themselves(rounds, filings):
     for tool in ("mosquitto", "ip", "mount", "namespaces"):
         require(tool)
-    command = [sys.executable, "-m", "tests.campaigns.broker_outages", "5", "--outage", "0", "--within", "inf"]
+    command = [sys.executable, "-m", "tests.campaigns.broker_outages", str(rounds), "--outage", "0", "--within", "inf"]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
 
     assert done.returncode == 0, done.stdout + done.stderr
-    assert "27 filings verified" in done.stdout
+    assert f"; {filings} filings verified" in done.stdout

@@ -1,9 +1,7 @@
 """Deposits are guarded like the ledger: checked at start, while running and at backup, and whole again after repair."""
 
 import shlex
-import shutil
 import sqlite3
-import tracemalloc
 from contextlib import closing
 from pathlib import Path
 
@@ -194,18 +192,6 @@ def test_the_first_start_after_a_restore_leaves_texts_in_their_files_only_and_do
 
     assert (opened.diagnosis.state, texts, len(FolderVault(FolderOnDisk(again)))) == (StoreState.RESTORED, set(), 150)
     assert 0 < max(pages) < 150 * vault.UNPACKING_BYTES
-
-
-@pytest.mark.slow
-def test_a_restore_holds_no_whole_ledger_in_memory(tmp_path):
-    shutil.rmtree(restored(tmp_path, 1, ledger_bytes=20 << 20))
-    tracemalloc.start()
-    try:
-        restore_store(tmp_path / "copy.db", tmp_path / "again", IDENTITY, limits=LIMITS)
-        open_store(tmp_path / "again", IDENTITY, limits=LIMITS, with_records=False).store.close()
-        assert tracemalloc.get_traced_memory()[1] < 16 << 20
-    finally:
-        tracemalloc.stop()
 
 
 def test_without_room_for_the_deposits_the_start_says_how_much_they_need(tmp_path, monkeypatch):

@@ -57,6 +57,7 @@ def test_too_low_a_height_replaces_no_final_block(model, office_count, seed):
     simulate(seed, lose_disk_and_mistype, model, office_count)
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("plant", "model", "office_count", "seed"),
     [
@@ -142,7 +143,7 @@ def test_a_new_store_that_counts_in_full_elects_the_lagging_office(run_case, mon
         run_case(0, model="raft", office_count=3)
 
 
-@pytest.mark.sampled_in_ci(5)
+@pytest.mark.sampled_in_ci(6)
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("office_count", [2, 3])
 def test_new_stores_at_all_other_offices_elect_the_survivor(office_count, seed):

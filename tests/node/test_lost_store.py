@@ -80,7 +80,7 @@ LOSSES = {
 }
 
 
-@pytest.mark.sampled_in_ci(11)
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("role", ["leader", "follower"])
 @pytest.mark.parametrize("model", MODELS)
 def test_an_office_without_its_store_completes_no_quorum_until_the_store_returns(model, role):

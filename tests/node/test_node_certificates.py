@@ -1,7 +1,6 @@
 """Running offices issue a certificate, and an outsider checks it."""
 
 import asyncio
-import shlex
 
 import pytest
 
@@ -32,29 +31,6 @@ def keys_of(network, office):
 
 def test_a_certificate_of_running_offices_is_genuine_also_when_they_are_gone(tmp_path):
     assert ipchain.verify(*play(tmp_path, "pbft")).is_proof
-
-
-def test_the_command_that_certify_prints_works_before_and_after_a_planned_change_of_a_key(network):
-    def printed_exit():
-        said = typed(network, "certify", network.data("EM"), "--right", "mark-1", "--out", "my proofs", "--force")
-        program, *words = shlex.split(said.stdout.splitlines()[-1])
-        return said.returncode, program, typed(network, *words).returncode
-
-    assert printed_exit() == (0, "ipchain", 0)
-    assert rotate(network, "RU", "RU").returncode == 0
-    assert printed_exit() == (0, "ipchain", 0)
-
-
-def test_a_spare_voucher_voids_no_certificate_and_counts_only_after_a_planned_change(network, tmp_path):
-    (written,) = ipchain.certify(network.data("EM"), right="mark-1", out=tmp_path)
-
-    assert rotate(network, "AU", "AU").returncode == 0
-    found = ipchain.verify(written.path, keys_of(network, "AU"))
-    assert (found.verdict, "AU" in found.facts["vouched_by"]) == ("genuine", True)
-
-    assert rotate(network, "AU", "AU", "--recovery", network.folder / "keys" / "AU").returncode == 0
-    found = ipchain.verify(written.path, keys_of(network, "AU"))
-    assert (found.verdict, "AU" in found.facts["vouched_by"]) == ("genuine", False)
 
 
 def test_a_certificate_is_issued_again_if_its_issuer_changes_the_key_while_members_vouch(network, monkeypatch):

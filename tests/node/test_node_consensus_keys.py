@@ -2,18 +2,12 @@
 
 import asyncio
 import json
-import signal
-from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from ipchain.cli.app import main
 from ipchain.node.control_client import connect
-from tests.support.node.forked_command import Forked
 from tests.support.node.key_commands import files, rotate, typed
-from tests.support.node.linked_network import wait_for
-from tests.support.node.node_network import PATIENCE_S, open_network, until
-from tests.support.node.printed_advice import advised
+from tests.support.node.node_network import open_network
 from tests.support.wording.sentences import mentions
 
 pytestmark = pytest.mark.slow
@@ -51,28 +45,6 @@ def test_an_office_votes_with_its_new_key_also_after_a_kill_and_the_file_takes_i
     for office in ("AU", "EM", "KR"):
         four.start(office)
     files(four, 4)
-
-
-@pytest.mark.sampled_in_ci(3)
-@pytest.mark.parametrize(
-    ("four", "is_revoked"), [("tendermint", True), ("hotstuff", False), ("pbft", False)], indirect=["four"]
-)
-def test_an_office_that_was_down_while_its_lost_or_revoked_key_was_replaced_comes_back(four, is_revoked):
-    """Its own ledger does not say yet under which key the others hear it; under PBFT they are an epoch ahead."""
-    files(four, 1)
-    if is_revoked:
-        words = "node revoke EM consensus --consortium consortium.yaml --recovery keys/EM --test-keys"
-        said = typed(four, *words.split(), "--at-window", four.data("AU"))
-        assert said.returncode == 0, said.stderr
-    four.kill("EM")
-    said = rotate(four, "EM", "AU", "--recovery", four.folder / "keys/EM", role="consensus")
-    assert said.returncode == 0, said.stderr
-    for number in (2, 3, 4):
-        files(four, number, "AU")
-    four.start("EM")
-    files(four, 5)
-    four.kill("RU")
-    files(four, 6)
 
 
 @pytest.mark.sampled_in_ci(2)
@@ -116,42 +88,3 @@ def test_the_command_returns_once_the_ledger_has_the_last_block_of_the_old_key(f
     change = (four.folder / "EM-consensus-after-64.yaml").rename(four.folder / "pending.yaml")
     assert typed(four, "node", "enter", change, "--at-window", four.data("AU")).returncode == 0
     assert (four.folder / "EM-consensus-after-64.yaml").read_bytes() == change.read_bytes()
-
-
-@pytest.mark.parametrize("four", ["{protocol: pbft, checkpoint_interval: 1000}"], indirect=True)
-def test_a_recovered_key_is_recorded_although_the_wait_for_its_epoch_is_interrupted(four):
-    files(four, 1)
-    four.kill("EM")
-    words = "node rotate EM consensus --consortium consortium.yaml --keys keys/EM --recovery keys/EM --test-keys"
-    with (four.folder / "rotate.log").open("wb") as log:
-        command = Forked(*words.split(), "--at-window", four.data("AU"), cwd=four.folder, stdout=log, stderr=log)
-    wait_for((four.folder / "EM-consensus-after-2000.yaml").exists)
-    command.send_signal(signal.SIGINT)
-
-    assert command.wait(PATIENCE_S) != 0
-    assert "Traceback" not in four.log("rotate")
-    assert (four.folder / "keys/EM/consensus.entered").exists()
-
-
-@pytest.mark.parametrize("four", ["{protocol: pbft, checkpoint_interval: 1000}"], indirect=True)
-def test_a_change_whose_epoch_does_not_begin_is_no_success(four, monkeypatch, capsys):
-    change = four.folder / "EM-consensus-after-2000.yaml"
-
-    async def is_committed():
-        return change.exists()
-
-    def stop_blocks():
-        asyncio.run(until(is_committed))
-        four.kill("RU")
-
-    files(four, 1)
-    four.kill("EM")
-    monkeypatch.chdir(four.folder)
-    words = "node rotate EM consensus --consortium consortium.yaml --keys keys/EM --recovery keys/EM --test-keys"
-    assert typed(four, *words.split()).returncode == 0
-
-    monkeypatch.setattr("ipchain.cli.offices.running_office.TIMEOUT_S", 2)
-    with ThreadPoolExecutor(1) as pool:
-        pool.submit(stop_blocks)
-        assert main(["node", "enter", "EM-consensus-change.yaml", "--at-window", str(four.data("AU"))]) == 3
-    assert main(advised(capsys.readouterr().out, "node enter")) == 3

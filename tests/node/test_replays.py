@@ -7,14 +7,14 @@ from tests.campaigns.replays import lives_of
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(6)
 @pytest.mark.parametrize(
     ("name", "model", "transport"),
     [
+        ("ailing-computers", "pbft", "memory"),
         ("cable-cut", "raft", "mqtt"),
         ("leader-crash", "hotstuff", "memory"),
         ("leader-crash", "tendermint", "memory"),
-        ("ailing-computers", "pbft", "memory"),
         ("leader-crash", "authority", "memory"),
         ("cable-cut", "hub", "memory"),
     ],

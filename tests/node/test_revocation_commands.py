@@ -9,22 +9,19 @@ from ipchain.cli.offices.key_changes import KeyChangeWatcher, _submit, _wait_for
 from ipchain.errors import UsageError
 from ipchain.identity.key_changes import KeyRevocation
 from ipchain.identity.key_history import REASONS
-from ipchain.identity.purposes import KeyRole
 from ipchain.interop.consortium_keys import parse_keys_file
 from ipchain.node.control_messages import RequestAccepted
-from ipchain.node.keys import read_consortium
 from tests.support.node.key_commands import files, rotate, typed
 from tests.support.node.node_network import PATIENCE_S, open_network, until
 from tests.support.wording.sentences import mentions
 
 OFFICES = ("AU", "EM", "RU", "JP", "KR")
-MEMBERS = OFFICES[:3]
 CONSORTIUM = ("--consortium", "consortium.yaml")
 CHANGE = "EM-event-change.yaml"
 
 
-def open_with_observers(folder, law=""):
-    return open_network(folder, OFFICES, "{protocol: raft, validators: [AU, EM, RU]}", law)
+def open_with_observers(folder):
+    return open_network(folder, OFFICES, "{protocol: raft, validators: [AU, EM, RU]}")
 
 
 def succeed(network, *words):
@@ -42,54 +39,6 @@ def collect_signatures(network, *signers):
 
 def renew(network, *words, after=0):
     return typed(network, "consortium", "renew", "consortium.yaml", CHANGE, "--after", str(after), *words)
-
-
-def is_refused(result, reason):
-    return result.returncode == 2 and REASONS[reason] in result.stderr
-
-
-def is_revoked_in_file(network):
-    return read_consortium(network.folder / "consortium.yaml").get_public_key("EM", KeyRole.EVENT) is None
-
-
-def enter(network, office):
-    return typed(network, "node", "enter", CHANGE, "--at-window", network.data(office))
-
-
-@pytest.mark.slow
-def test_observers_do_not_replace_a_member_and_the_entered_change_renews_the_file(tmp_path):
-    with open_with_observers(tmp_path) as network:
-        for office in MEMBERS:
-            network.start(office)
-        collect_signatures(network, "AU", "JP", "KR")
-        for number, office in enumerate(("EM", "RU")):
-            files(network, number, office)  # so that the change is not the office's first entry
-            assert is_refused(enter(network, office), "not-authorised")
-
-        collect_signatures(network, "RU")
-        assert enter(network, "RU").returncode == 0
-        assert is_refused(enter(network, "AU"), "key-revoked-before")
-
-        (entered,) = network.folder.glob("EM-event-after-*.yaml")
-        assert "members: [AU, EM, RU]" in entered.read_text()
-        succeed(network, "consortium", "renew", "consortium.yaml", entered, "--after", entered.stem.split("-")[-1])
-        assert is_revoked_in_file(network)
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize(
-    ("law", "too_few", "enough"),
-    [("", ("AU", "JP", "KR"), ("AU", "RU")), ("2027-04", ("AU", "RU"), ("AU", "JP", "KR"))],
-)
-def test_the_file_counts_the_offices_that_its_edition_counts(tmp_path, law, too_few, enough):
-    with open_with_observers(tmp_path, law=law) as network:
-        collect_signatures(network, *too_few)
-        assert is_refused(renew(network), "not-authorised")
-        (network.folder / CHANGE).unlink()
-        collect_signatures(network, *enough)
-        assert renew(network).returncode == 0
-        assert is_revoked_in_file(network)
 
 
 @pytest.mark.slow

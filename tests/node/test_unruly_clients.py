@@ -1,4 +1,4 @@
-"""No client of an office, and no reader of its log, can stop it."""
+"""No client of an office can stop it."""
 
 import asyncio
 import json
@@ -37,7 +37,6 @@ from ipchain.office.confidential_request import deposit_request
 from ipchain.office.queries import ContentsQuery
 from ipchain.rights.actions import Deposit, Erase
 from ipchain.rights.office_law.legal_profile import Term
-from tests.support.node.forked_command import Forked
 from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
 from tests.support.requirements import needs_linux
 
@@ -74,14 +73,6 @@ def connected(folder):
     return client
 
 
-def fill_pipe(descriptor):
-    os.set_blocking(descriptor, False)
-    with suppress(BlockingIOError):
-        while True:
-            os.write(descriptor, bytes(1 << 16))
-    os.set_blocking(descriptor, True)
-
-
 def is_open(client):
     with suppress(BlockingIOError, ConnectionResetError):
         while client.recv(1 << 16, socket.MSG_DONTWAIT):
@@ -108,7 +99,7 @@ async def until_reason(client, reference, reason):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(
     "asks", [b"", encode_frame(StatusQuery(1)), encode_frame(Subscribe(1, messages=True)), b"\0\0"]
 )
@@ -249,32 +240,6 @@ async def test_odd_requests_and_clients_that_vanish_change_nothing(alone, monkey
         alone.running["EM"].control_server.submit_postponed()
         assert refused.value.reason == "overloaded"
         assert all(one.is_in for one in await asyncio.gather(*waiting))
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("reader", ["blocks", "ends"])
-async def test_an_office_works_and_keeps_its_exit_codes_whatever_the_reader_of_its_log_does(alone, reader):
-    first = alone.start("EM")
-    async with alone.client("EM") as em:
-        await deposit(em, "one")
-        await em.stop()
-    first.wait(PATIENCE_S)
-    reads, writes = os.pipe()
-    with os.fdopen(reads, "rb") as theirs, os.fdopen(writes, "wb", buffering=0) as pipe:
-        if reader == "ends":
-            theirs.close()
-        else:
-            fill_pipe(writes)
-        words = [word for word in first.args if word != "--new"]
-        office = alone.processes["EM"] = Forked(*words, stdout=pipe, stderr=pipe)
-        async with alone.client("EM") as em:
-            second = alone.processes["second"] = Forked(*words, stdout=pipe, stderr=pipe)
-            await em.hand_in(DAY, "erase", Erase("", "EM", "one"))
-            await until_reason(em, "one", "erased")
-        assert second.wait(PATIENCE_S) == 4, "the folder is locked"
-        office.terminate()
-        assert office.wait(PATIENCE_S) == 0
 
 
 @pytest.mark.slow

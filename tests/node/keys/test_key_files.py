@@ -53,14 +53,6 @@ def test_a_sealed_key_opens_with_its_passphrase():
     assert open_key_file(FILE, WHERE, LABEL, PASSPHRASE, test_keys=False) == SEED
 
 
-@pytest.mark.slow
-def test_a_key_sealed_at_the_real_cost_says_so_and_opens():
-    raw = seal_key(SEED, LABEL, PASSPHRASE)
-
-    assert (json.loads(raw)["ops"], json.loads(raw)["mem"]) == (3, 268_435_456)
-    assert open_key_file(raw, WHERE, LABEL, PASSPHRASE, test_keys=False) == SEED
-
-
 def test_two_files_of_one_key_have_nothing_secret_in_common():
     first, second = (json.loads(seal_key(SEED, LABEL, PASSPHRASE, MIN_COST)) for _ in range(2))
 

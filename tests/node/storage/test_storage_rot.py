@@ -115,6 +115,7 @@ def test_no_flipped_bit_of_the_witness_costs_a_record_or_a_vote():
 
 
 @pytest.mark.sampled(28)
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("seed", range(40))
 def test_a_sync_that_lies_about_the_database_is_noticed_by_the_witness(seed):
     had, disk = _written(seed, lies_about=("ledger.db", "ledger.db-wal"))

@@ -80,6 +80,7 @@ REFUSED_FOR = {
 
 
 @pytest.mark.sampled(40)
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_value_just_outside_the_range_of_any_field_is_refused(name):
     message, tried = SAMPLES[name], 0
@@ -97,6 +98,7 @@ def test_a_value_just_outside_the_range_of_any_field_is_refused(name):
 
 
 @pytest.mark.sampled(16)
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_value_at_either_end_of_a_numbers_range_is_admitted(name):
     message = SAMPLES[name]
@@ -108,7 +110,7 @@ def test_a_value_at_either_end_of_a_numbers_range_is_admitted(name):
 
 
 @pytest.mark.sampled(64)
-@pytest.mark.sampled_in_ci(5)
+@pytest.mark.sampled_in_ci(11)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_value_of_another_type_in_any_place_is_refused(name):
     """Lists in place of structs, numbers in place of lists, and so on; also the tags."""
@@ -131,6 +133,7 @@ def admissible(message, path, value):
 
 
 @pytest.mark.sampled(64)
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize("name", SAMPLES)
 @pytest.mark.parametrize("change", ["one too few", "one too many", "another tag", "swapped ends", "nothing"])
 def test_a_message_of_another_shape_is_refused(name, change):

@@ -67,6 +67,7 @@ def test_opening_a_golden_frame_gives_the_sample(name):
 
 
 @pytest.mark.sampled(16)
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize("name", SAMPLES)
 def test_a_golden_frame_is_read_without_a_line_of_ours(name):
     """struct, the msgpack package, SHA-256 and libsodium are enough: docs/reference/wire.md describes the frame."""

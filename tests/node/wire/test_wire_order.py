@@ -38,6 +38,7 @@ PAIRS = [(one, two) for one, two in combinations(ORDER, 2) if not FAULTS[one].ke
 
 
 @pytest.mark.sampled(32)
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(("earlier", "later"), PAIRS)
 def test_of_two_faults_the_earlier_one_is_named(wire, earlier, later):
     frame, topic = broken(wire, earlier, later)

@@ -53,6 +53,7 @@ def heard(name):
 
 
 @pytest.mark.sampled(8)
+@pytest.mark.sampled_in_ci(7)
 @EVERY_KIND
 def test_across_networks(heard):
     """The same offices with the same keys run two networks."""
@@ -64,6 +65,7 @@ def test_across_networks(heard):
 
 
 @pytest.mark.sampled(21)
+@pytest.mark.sampled_in_ci(7)
 @EVERY_KIND
 def test_across_protocols(heard):
     """A consortium that once ran one protocol and now runs another, under the same name and keys."""
@@ -76,6 +78,7 @@ def test_across_protocols(heard):
 
 
 @pytest.mark.sampled(21)
+@pytest.mark.sampled_in_ci(7)
 @EVERY_KIND
 def test_across_epochs(heard):
     wire, _, frame = heard
@@ -91,6 +94,7 @@ def test_across_epochs(heard):
 
 
 @pytest.mark.sampled(16)
+@pytest.mark.sampled_in_ci(5)
 @EVERY_KIND
 @pytest.mark.parametrize("change", ["view", "height"])
 def test_across_views_and_heights(heard, change):
@@ -114,6 +118,7 @@ def test_across_views_and_heights(heard, change):
 
 
 @pytest.mark.sampled(12)
+@pytest.mark.sampled_in_ci(5)
 @EVERY_KIND
 def test_across_directions(heard):
     """A frame for one office is rejected by another, by its sender, and under another topic.
@@ -136,6 +141,7 @@ def test_across_directions(heard):
 
 
 @pytest.mark.sampled(8)
+@pytest.mark.sampled_in_ci(5)
 @EVERY_KIND
 def test_across_sessions(heard):
     """After the peer restarts, frames of its earlier instance are rejected, even those never seen."""
@@ -151,6 +157,7 @@ def test_across_sessions(heard):
 
 
 @pytest.mark.sampled(21)
+@pytest.mark.sampled_in_ci(7)
 @EVERY_KIND
 def test_of_a_revoked_key(heard):
     """From the epoch on in which an office has another key, the old one says nothing new and nothing old."""
@@ -168,6 +175,7 @@ def test_of_a_revoked_key(heard):
 
 
 @pytest.mark.sampled(73)
+@pytest.mark.sampled_in_ci(5)
 @EVERY_KIND
 def test_across_kinds(heard):
     """A payload says its kind itself, and the header's kind is signed: neither can stand for another."""
@@ -181,6 +189,7 @@ def test_across_kinds(heard):
 
 
 @pytest.mark.sampled(8)
+@pytest.mark.sampled_in_ci(7)
 @EVERY_KIND
 def test_across_purposes(heard):
     """A frame's signature is none of a vote or a transaction over the same bytes."""

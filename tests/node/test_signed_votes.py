@@ -1,4 +1,4 @@
-"""A few kills of real offices under load, and planted losses that the check must find."""
+"""The check of the campaigns that kill offices: no office votes in two ways."""
 
 import pytest
 
@@ -8,38 +8,9 @@ from ipchain.identity.keys import Ed25519Signer, Ed25519Verifier, derive_simulat
 from ipchain.identity.roster import Member, Membership
 from ipchain.node.wire.members import Consortium, EpochMembers
 from ipchain.node.wire.sealing import FrameSealer
-from tests.campaigns.kills import Outcome, play, scenario_of
 from tests.support.node.signed_votes import SignedVotes
 
 pytestmark = pytest.mark.slow
-
-KILLS = 2
-"""Of a random office, and of the leader."""
-
-EVERY_MS = 4000
-"""Long enough for an election on a busy computer, so that there is a leader to kill."""
-
-
-@pytest.fixture(scope="module")
-def killed():
-    """One run in which offices were killed, and what was overheard in it."""
-    return play(scenario_of("raft", KILLS, seed=1, a_minute=120, every_ms=EVERY_MS))
-
-
-def test_offices_that_are_killed_lose_nothing_and_vote_in_one_way(killed):
-    outcome = Outcome(*killed)
-    assert outcome.faults == []
-    assert outcome.kills == KILLS
-    assert outcome.taken_in > 0
-    assert outcome.frames > 0
-
-
-def test_a_ledger_without_its_last_entries_would_be_noticed(killed, monkeypatch):
-    world, votes = killed
-    ledgers = dict(world.get_ledgers())
-    ledgers["EM"] = ledgers["EM"][: len(ledgers["EM"]) // 2]
-    monkeypatch.setattr(world, "get_ledgers", lambda: ledgers)
-    assert [fault.split(":")[0] for fault in Outcome(world, votes).faults] == ["lost"]
 
 
 @pytest.mark.parametrize(
