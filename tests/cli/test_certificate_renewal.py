@@ -51,6 +51,7 @@ def connect(folder, credentials=EM, host="127.0.0.1", office="EM"):
 
 
 @pytest.mark.parametrize(("days", "warns"), [(61, False), (60, True)])
+@pytest.mark.usefixtures("forked_offices")
 def test_the_warning_begins_sixty_days_ahead(network, tmp_path, days, warns):
     write(tmp_path, small=ONE_OFFICE)
     up(network, "--offices", CERTIFICATE_LIFETIME=timedelta(days=days))
@@ -87,6 +88,7 @@ def test_renewal_breaks_no_connection_and_revocation_covers_old_and_new(network,
 
 @pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize("ending", ["CERTIFICATE_LIFETIME", "AUTHORITY_LIFETIME"])
+@pytest.mark.usefixtures("forked_offices")
 def test_expired_certificates_are_named_and_can_still_be_renewed(network, tmp_path, program, ending):
     write(tmp_path, small=ONE_OFFICE)
     up(network, "--program", program, **{ending: timedelta(minutes=-1)})

@@ -14,7 +14,7 @@ from tests.support.wording.sentences import mentions, wording
 
 
 @pytest.fixture
-def cwd(tmp_path):
+def cwd(tmp_path, forked_offices):
     """A folder with a running network of the offices of a small scenario."""
     write(tmp_path, small=HEALTHY.replace("[EM, RU, AU]", "[EM, RU]"))
     try:
@@ -94,6 +94,7 @@ def test_nobody_is_there_to_ask(tmp_path, command):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("forked_offices")
 def test_an_office_that_dies_with_an_entry_in_hand_leads_nobody_to_enter_it_twice(tmp_path):
     write(tmp_path, small=ONE_OFFICE)
     file = ("node", "file", "EM", "register", "right=mark-1", "kind=design", "owner=ann", "--reference", "once")

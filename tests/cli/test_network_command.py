@@ -5,8 +5,6 @@ import json
 import os
 import shutil
 import signal
-import subprocess
-import sys
 import time
 from contextlib import suppress
 from itertools import count
@@ -24,6 +22,7 @@ from ipchain.node.local_network.state import BROKER, read_state
 from ipchain.node.storage.quarantine_marks import DATABASE_FILE
 from ipchain.scenario.loader import load
 from tests.support.cli.commands import HEALTHY, ONE_OFFICE, TWO_OFFICES, ipchain, write
+from tests.support.node.forked_command import Forked
 from tests.support.requirements import require
 from tests.support.wording.sentences import mentions
 
@@ -56,6 +55,7 @@ def lets_in(cwd, credentials, office="EM"):
 
 @pytest.mark.sampled(2)
 @pytest.mark.parametrize("broker", ["nats", "mosquitto"])
+@pytest.mark.usefixtures("forked_offices")
 def test_a_network_comes_up_is_well_and_goes_down(cwd, broker):
     require(broker)
     write(cwd, small=ONE_OFFICE)
@@ -104,7 +104,7 @@ def test_a_network_comes_up_again_where_its_offices_look_for_it(cwd):
 
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(2)
-@pytest.mark.usefixtures("each_broker")
+@pytest.mark.usefixtures("each_broker", "forked_offices")
 def test_a_broker_that_died_is_seen_and_started_again(cwd):
     write(cwd, small=ONE_OFFICE)
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
@@ -236,6 +236,7 @@ def test_a_broker_does_not_move_while_it_runs(cwd):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("forked_offices")
 def test_an_office_that_ends_at_once_is_quoted(cwd):
     write(cwd, small=ONE_OFFICE)
     ipchain("network", "up", "small.ipchain.yaml", cwd=cwd)
@@ -277,6 +278,7 @@ def test_an_office_that_lost_its_disk_is_given_no_second_store(cwd, monkeypatch)
 @pytest.mark.parametrize(
     ("broker", "refusal"), [("mosquitto", "this certificate was revoked"), ("nats", "Not authorized")]
 )
+@pytest.mark.usefixtures("forked_offices")
 def test_an_office_that_was_started_by_hand_is_left_alone_and_named(cwd, broker, refusal):
     require(broker)
     write(cwd, small=TWO_OFFICES)
@@ -287,33 +289,32 @@ def test_an_office_that_was_started_by_hand_is_left_alone_and_named(cwd, broker,
         "node", "EM", "--consortium", cwd / "network/consortium.yaml", "--folder", home, "--credentials", stolen,
         "--broker", str(read_state(cwd / "network").get_office_broker_address("EM")), "--test-keys", "--new",
     )  # fmt: skip
-    with (
-        (cwd / "EM.log").open("wb") as log,
-        subprocess.Popen((sys.executable, "-m", "ipchain", *words), stderr=log) as em,
-    ):
-        try:
-            until((home / "data/window").exists)
-            up = ipchain("network", "up", "--offices", cwd=cwd)
-            assert up.code == 0, up
-            assert set(read_state(cwd / "network").processes) == {BROKER, "AU"}
+    with (cwd / "EM.log").open("wb") as log:
+        em = Forked(*words, stdout=log, stderr=log)
+    try:
+        until((home / "data/window").exists)
+        up = ipchain("network", "up", "--offices", cwd=cwd)
+        assert up.code == 0, up
+        assert set(read_state(cwd / "network").processes) == {BROKER, "AU"}
 
-            au = read_state(cwd / "network").processes["AU"].pid
-            os.kill(au, signal.SIGSTOP)
-            frozen = ipchain("network", "status", cwd=cwd)
-            os.kill(au, signal.SIGCONT)
-            assert frozen.code == 1
-            assert f"process {au}, does not answer" in frozen.out
+        au = read_state(cwd / "network").processes["AU"].pid
+        os.kill(au, signal.SIGSTOP)
+        frozen = ipchain("network", "status", cwd=cwd)
+        os.kill(au, signal.SIGCONT)
+        assert frozen.code == 1
+        assert f"process {au}, does not answer" in frozen.out
 
-            # Its certificate ends while it runs: the office says what the broker does not let its library know.
-            assert ipchain("network", "revoke", "EM", cwd=cwd).code == 0
-            until(lambda: refusal in (cwd / "EM.log").read_text())
+        # Its certificate ends while it runs: the office says what the broker does not let its library know.
+        assert ipchain("network", "revoke", "EM", cwd=cwd).code == 0
+        until(lambda: refusal in (cwd / "EM.log").read_text())
 
-            down = ipchain("network", "down", cwd=cwd)
-            assert "ended: AU, broker" in down.out
-            assert em.poll() is None, (cwd / "EM.log").read_text()
-            until(lambda: "Not started from here, and still running: EM" in ipchain("network", "down", cwd=cwd).out)
-        finally:
-            em.kill()
+        down = ipchain("network", "down", cwd=cwd)
+        assert "ended: AU, broker" in down.out
+        assert em.poll() is None, (cwd / "EM.log").read_text()
+        until(lambda: "Not started from here, and still running: EM" in ipchain("network", "down", cwd=cwd).out)
+    finally:
+        em.kill()
+        em.wait()
 
 
 def until(holds):

@@ -60,6 +60,7 @@ def start(tmp_path):
         log.close()
 
 
+@pytest.mark.usefixtures("forked_offices")
 def test_three_offices_and_their_broker_come_up_by_one_command_and_go_by_another(tmp_path):
     up, file, down = TYPED[:3]
     try:
