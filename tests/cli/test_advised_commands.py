@@ -27,6 +27,7 @@ HOLE = "\0"
 _OPTION = re.compile(r"(?<![\w(-])--[a-z][a-z-]*[a-z]\b")
 _WORD = r'"[^"]*"|[A-Za-z0-9\0=/<>_-]+(?:\.[A-Za-z0-9\0=/<>_-]+)*'
 _COMMAND = re.compile(rf"(?:^|(?<=['“`])|(?<=: )|(?<=[ $] ))ipchain ([a-z]+(?: (?:{_WORD}))*)", re.MULTILINE)
+_MAY_ADVISE = re.compile(rb"ipchain(?![.\w])|--[a-z]")
 _FIELD = re.compile(r"\{[^{}]*\}")
 _PROSE = {"is", "does", "has", "knows"}
 """Words after which "ipchain" is the subject of a sentence."""
@@ -56,7 +57,8 @@ def values_in(table):
 def messages():
     found = []
     for path in sorted(PACKAGE.rglob("*.py")):
-        found += [(path, text) for text in texts_in(ast.parse(path.read_bytes())) if " " in text]
+        if _MAY_ADVISE.search(source := path.read_bytes()):
+            found += [(path, text) for text in texts_in(ast.parse(source)) if " " in text]
     for path in sorted(PACKAGE.rglob("*.toml")):
         found += [(path, text) for text in values_in(tomllib.loads(path.read_text(encoding="utf-8")))]
     return found
@@ -86,6 +88,7 @@ def command_in(words):
     return next((one for one in (tuple(words[:2]), tuple(words[:1])) if one in commands()), None)
 
 
+@cache
 def fault_of(advised):
     """Why the command line would not take these words. A command without arguments is only named, and needs none."""
     words = [word for word in shlex.split(advised) if word != "--allow-code"]

@@ -1,13 +1,13 @@
 """What Windows does otherwise, by its documentation. These tests imitate it; none of them runs there."""
 
-import os
-import subprocess
-import sys
+import io
+from contextlib import redirect_stdout
 from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
 
+from ipchain.cli.app import main
 from ipchain.report.certificate_files import write_certificates
 from ipchain.report.folder import resolve_latest, update_latest_link
 from ipchain.simulator import processes
@@ -63,9 +63,10 @@ def test_workers_are_as_many_as_asked_for_up_to_the_handles_that_can_be_waited_f
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("code_page", "written_in"), [("cp1252", "utf-8"), ("gbk", "gbk")])
-def test_redirected_chinese_can_be_read(tmp_path, code_page, written_in):
+def test_redirected_chinese_can_be_read(tmp_path, monkeypatch, code_page, written_in):
     write(tmp_path, small=HEALTHY)
-    command = (sys.executable, "-m", "ipchain", "run", "small.ipchain.yaml", "--lang", "zh")
-    settings = os.environ | {"PYTHONIOENCODING": code_page, "PYTHONUTF8": "0"}
-    said = subprocess.run(command, cwd=tmp_path, env=settings, capture_output=True, check=True).stdout
-    assert "共识" in said.decode(written_in)
+    monkeypatch.chdir(tmp_path)
+    with redirect_stdout(io.TextIOWrapper(io.BytesIO(), code_page)) as stream:
+        assert main(["run", "small.ipchain.yaml", "--lang", "zh"]) == 0
+    stream.flush()
+    assert "共识" in stream.buffer.getvalue().decode(written_in)

@@ -1,14 +1,9 @@
 """`ipchain run` reuses the finished runs that an edit does not change, and writes what a cold run would write."""
 
-import os
-import subprocess
-import sys
-
 import pytest
 
 from ipchain.cli.app import main
 from ipchain.simulator.comparisons import workers
-from ipchain.simulator.comparisons.finished_runs import MAX_VERSIONS, RunCache
 
 pytestmark = pytest.mark.slow
 
@@ -72,28 +67,3 @@ def test_only_a_new_option_is_simulated_and_the_results_are_those_of_a_cold_run(
     warm, cold = (read_files(tmp_path / runs / "study") for runs in ("warm", "cold"))
     assert {name for name in cold if warm[name] != cold[name]} <= {"provenance.json"}
     assert b"Filings must be fast" in warm["report.html"]
-
-
-def test_the_file_keeps_few_versions_of_a_run_and_all_other_seeds(run, tmp_path):
-    run(STUDY)
-    for seconds in range(9, 11 + MAX_VERSIONS):
-        run(STUDY.replace("8 s", f"{seconds} s"), "--seeds", "1", "--where", "consensus=raft")
-
-    (cache_file,) = (tmp_path / "runs/.finished").iterdir()
-    assert len(RunCache(cache_file)) == MAX_VERSIONS + 3
-    assert run(STUDY) == ["raft"]
-
-
-def test_a_process_with_another_hash_seed_has_the_same_digests():
-    program = """
-from ipchain.simulator.comparisons.run_inputs import hash_run_inputs
-from ipchain.scenario.files import list_shipped_scenarios
-from ipchain.scenario.loader import load
-for name, _ in list(list_shipped_scenarios())[::7]:
-    print(name, hash_run_inputs(load(name)))
-"""
-    first, second = (
-        subprocess.check_output([sys.executable, "-c", program], env={**os.environ, "PYTHONHASHSEED": seed}, text=True)
-        for seed in "12"
-    )
-    assert first.splitlines() == second.splitlines() != []

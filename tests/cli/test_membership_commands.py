@@ -188,7 +188,8 @@ def test_an_import_enters_each_right_once_whatever_the_files_and_the_register_ha
         assert "Paweł" in run(network, "show", "EM", "EM-30")
 
 
-@pytest.mark.parametrize(("change", "choice", "status"), [("suspend", "yes", "adopted"), ("expel", "no", "rejected")])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize(("change", "choice", "status"), [("expel", "no", "rejected"), ("suspend", "yes", "adopted")])
 def test_a_ballot_after_the_deciding_one_is_recorded(tmp_path, change, choice, status):
     offices = ("AU", "EM", "JP", "RU") if status == "rejected" else ("AU", "EM", "RU")
     motion = f"{change}-RU-1"

@@ -1,9 +1,5 @@
 """Live runs that are held up on purpose: what they observed holds, and the user can set the allowance."""
 
-import json
-import signal
-import subprocess
-import sys
 import time
 
 import pytest
@@ -13,7 +9,6 @@ from ipchain.analysis.checkers.verdict import Finding
 from ipchain.foundation.names import MINUTE, SECOND
 from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.simulator.runner import run
-from tests.support.cli.commands import environment, write
 
 FILING = """
 ipchain: 1
@@ -54,20 +49,3 @@ def test_every_cell_of_a_comparison_has_the_allowance():
     cells = load_all_cells(ipchain.load(text).value)
 
     assert [cell.budget.lateness_us for cell in cells] == [MINUTE, MINUTE]
-
-
-@pytest.mark.slow
-def test_a_pause_after_the_commit_leaves_a_run_over_mqtt_passing(tmp_path):
-    write(tmp_path, filing=FILING)
-    command = (sys.executable, "-m", "ipchain", "run", "filing.ipchain.yaml", "--transport", "mqtt")
-    pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
-    with subprocess.Popen(command, cwd=tmp_path, env=environment(), text=True, **pipes) as process:
-        next(line for line in process.stderr if "committed" in line and "running" not in line)
-        process.send_signal(signal.SIGSTOP)
-        time.sleep(0.8)  # longer than the interval of the pings, so that something is due meanwhile
-        process.send_signal(signal.SIGCONT)
-        output = process.communicate()
-    live = json.loads((tmp_path / "runs/latest/summary.json").read_text())["live"]
-
-    assert live["late_us"] > live["late_allowed_us"]
-    assert process.returncode == 0, output

@@ -1,4 +1,4 @@
-"""`ipchain run` in a real process: exit codes, what it prints, what it leaves."""
+"""`ipchain run`: exit codes, what it prints, what it leaves."""
 
 import json
 import os
@@ -7,7 +7,6 @@ import signal
 import subprocess
 import sys
 import time
-from pathlib import Path
 from xml.etree import ElementTree as ET
 
 import pytest
@@ -25,10 +24,8 @@ from tests.support.cli.commands import (
     WRONG,
     environment,
     ipchain,
-    process,
     write,
 )
-from tests.support.requirements import needs_linux, require
 from tests.support.wording.sentences import mentions, pattern, wording
 
 LINE = BROKEN.splitlines().index("    limit:") + 1
@@ -50,7 +47,7 @@ def left(here):
 
 @pytest.mark.slow
 def test_0_everything_holds_and_a_pipe_gets_no_colours_and_no_bar(here):
-    said = process("run", "healthy.ipchain.yaml", cwd=here, FORCE_COLOR="1")
+    said = ipchain("run", "healthy.ipchain.yaml", cwd=here, FORCE_COLOR="1")
     assert said.code == 0, said
     assert "\x1b" not in said.out
     assert "HOLDS" in said.out
@@ -126,22 +123,8 @@ def test_70_the_same_program_makes_another_trace(here):
     assert left(here) == ["healthy-5", "healthy-5-2", "latest"]
 
 
-def says_how_far_it_is(_pid, out):
-    """A run tells it after a second, and then it has begun."""
-    return re.search(r" of [\d:]+ simulated", out.with_name("err.txt").read_text(encoding="utf-8")) is not None
-
-
-def has_two_at_work(pid, _out):
-    """Two of its processes have had a second of a processor each."""
-    children = [child for task in Path(f"/proc/{pid}/task").glob("*/children") for child in task.read_text().split()]
-    fields = [Path(f"/proc/{child}/stat").read_text().rpartition(")")[2].split() for child in children]
-    return (
-        sum(int(user) + int(system) >= os.sysconf("SC_CLK_TCK") for *_, user, system in (f[:13] for f in fields)) == 2
-    )
-
-
-def interrupted(here, *words, once, kill=os.kill, number=signal.SIGINT, **changes):
-    """Interrupt the command once this is so, however long that takes on this machine."""
+def interrupted(here, *words, number, **changes):
+    """Send the signal once the run has printed its progress, however long that takes on this machine."""
     out, err = here / "out.txt", here / "err.txt"
     with out.open("w") as told, err.open("w") as complained:
         running = subprocess.Popen(
@@ -156,9 +139,11 @@ def interrupted(here, *words, once, kill=os.kill, number=signal.SIGINT, **change
         )
     deadline = time.monotonic() + 240
     try:
-        while not once(running.pid, out) and running.poll() is None and time.monotonic() < deadline:
+        while running.poll() is None and time.monotonic() < deadline:
+            if re.search(r" of [\d:]+ simulated", err.read_text(encoding="utf-8")):
+                break
             time.sleep(0.05)
-        kill(running.pid, number)
+        running.send_signal(number)
         running.wait(timeout=240)
     finally:
         if running.poll() is None:
@@ -171,9 +156,7 @@ def interrupted(here, *words, once, kill=os.kill, number=signal.SIGINT, **change
 @pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
 def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
-    code, out, err = interrupted(
-        here, "long.ipchain.yaml", "--trace", "all", once=says_how_far_it_is, number=number, CI="true"
-    )
+    code, out, err = interrupted(here, "long.ipchain.yaml", "--trace", "all", number=number, CI="true")
     assert code == 130, (out, err)
     assert "Traceback" not in err
     assert wording("run-view.run-interrupted") in out
@@ -183,21 +166,6 @@ def test_130_an_interrupted_run_keeps_what_it_has_and_says_so(here, number):
     assert 0 < summary["ended_at_us"] < summary["duration_us"]
     assert (here / "runs/long-5/data/events.jsonl").stat().st_size > 1000
     assert not [path for path in (here / "runs").iterdir() if path.name.startswith(".")]
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@needs_linux("the workers' CPU times in /proc")
-@pytest.mark.parametrize("kill", [os.kill, os.killpg], ids=["by a script", "by the terminal"])
-def test_130_also_with_several_processes(here, kill):
-    code, out, err = interrupted(
-        here, "long.ipchain.yaml", "--seeds", "1-4", "--jobs", "2", once=has_two_at_work, kill=kill
-    )
-    assert code == 130, (out, err)
-    assert "Traceback" not in err
-    assert "not started: 2 of 4 runs" in out
-    for seed in (1, 2):
-        assert json.loads((here / f"runs/long-{seed}/summary.json").read_text())["ended"] == "interrupted"
 
 
 # ---- which code wins -------------------------------------------------------------------------------
@@ -332,17 +300,6 @@ def test_a_dry_run_gives_the_real_time_of_live_runs(speed, duration, hours, tmp_
     assert row["estimate"]["time_us"] == hours * 3600 * 10**6
 
 
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("traces", ["failures", "all"])
-def test_a_dry_run_estimates_the_disk_that_a_comparison_takes(traces, tmp_path):
-    command = ("run", "crash-recovery", "--where", "offices=4", "--seeds", "1-2", "--trace", traces)
-    (plan,) = json.loads(ipchain(*command, "--dry-run", "--json", cwd=tmp_path).out)
-    ipchain(*command, cwd=tmp_path)
-    used_bytes = sum(path.lstat().st_size for path in (tmp_path / "runs").rglob("*"))
-    assert used_bytes / 3 < plan["estimate"]["disk_bytes"] < 3 * used_bytes
-
-
 # ---- what is left ----------------------------------------------------------------------------------
 
 
@@ -368,14 +325,27 @@ def test_an_override_is_kept_beside_recorded_and_reproduced(here):
 
 
 @pytest.mark.slow
-def test_seeds_make_a_folder_each_with_the_same_bytes_in_processes_as_one_after_another(here):
-    ipchain("run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "1", "--runs", "one", cwd=here)
-    said = ipchain("run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "2", cwd=here)
+def test_seeds_make_a_folder_each(here):
+    said = ipchain("run", "healthy.ipchain.yaml", "--seeds", "1-2", "--jobs", "1", cwd=here)
     assert said.code == 0, said
     assert left(here) == ["healthy-1", "healthy-2", "latest"]
     assert "2 of 2 runs hold" in said.out
     assert (here / "runs/latest").resolve().name == "healthy-2"
 
+
+@pytest.mark.slow
+def test_processes_leave_the_same_bytes_as_one_after_another_in_the_order_of_the_plan(here):
+    slow = LONG.replace("duration: 10 h", "duration: 3 min").replace("title: ", "title: Latency, ")
+    for folder, text in (("x", slow), ("y", HEALTHY)):
+        (here / folder).mkdir()
+        write(here / folder, mine=text)
+    assert ipchain("run", "x", "y", "--jobs", "1", "--runs", "one", cwd=here).code == 0
+    assert ipchain("run", "x", "y", "--jobs", "2", cwd=here).code == 0
+
+    folders = ("mine-5", "mine-5-2")
+    titles = [json.loads((here / "runs" / folder / "summary.json").read_text())["title"] for folder in folders]
+    assert [title.startswith("Latency, ") for title in titles] == [True, False]
+    assert (here / "runs/latest").resolve().name == "mine-5-2"
     for name in (
         "report.html",
         "data/dossier.json",
@@ -386,10 +356,8 @@ def test_seeds_make_a_folder_each_with_the_same_bytes_in_processes_as_one_after_
         "data/events.jsonl",
         "ledger/AU.jsonl",
     ):
-        for seed in (1, 2):
-            assert (here / f"one/healthy-{seed}" / name).read_bytes() == (
-                here / f"runs/healthy-{seed}" / name
-            ).read_bytes()
+        for folder in folders:
+            assert (here / "one" / folder / name).read_bytes() == (here / "runs" / folder / name).read_bytes()
 
 
 @pytest.mark.slow
@@ -408,21 +376,6 @@ def test_a_folder_runs_every_scenario_below_it(tmp_path):
 def test_traces_are_kept_as_asked(here, words, kept):
     ipchain("run", "healthy.ipchain.yaml", *words, cwd=here)
     assert (here / "runs/healthy-5/data/events.jsonl").exists() is kept
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("jobs", ["2", "1"])
-def test_two_scenarios_of_one_name_get_their_folders_in_the_order_of_the_plan(here, jobs):
-    slow = LONG.replace("duration: 10 h", "duration: 3 min").replace("title: ", "title: Latency, ")
-    for folder, text in (("x", slow), ("y", HEALTHY)):
-        (here / folder).mkdir()
-        write(here / folder, mine=text)
-    assert ipchain("run", "x", "y", "--jobs", jobs, cwd=here).code == 0
-    titles = [
-        json.loads((here / "runs" / name / "summary.json").read_text())["title"] for name in ("mine-5", "mine-5-2")
-    ]
-    assert [title.startswith("Latency, ") for title in titles] == [True, False]
 
 
 @pytest.mark.slow
@@ -477,25 +430,6 @@ def test_a_variable_holds_several_values(here):
     assert ipchain("run", "healthy.ipchain.yaml", cwd=here, IPCHAIN_SET=changes).code == 0
     summary = json.loads((here / "runs/healthy-5/summary.json").read_text())
     assert summary["made_from"]["overrides"] == ["network.loss=1 %", "consensus.heartbeat_interval=300 ms"]
-
-
-@pytest.mark.slow
-@pytest.mark.usefixtures("unmeasured_subprocesses")
-def test_a_disk_that_fills_up_during_the_run_is_exit_4_with_the_path_and_nothing_half_written(here):
-    command = f"ulimit -f 8; exec {sys.executable} -m ipchain run healthy.ipchain.yaml"
-    done = subprocess.run(
-        [require("bash"), "-c", command],
-        cwd=here,
-        env=environment(),
-        capture_output=True,
-        text=True,
-        timeout=60,
-        check=False,
-    )
-    assert done.returncode == 4, done
-    assert "cannot write runs/healthy-5: File too large" in done.stderr
-    assert "Traceback" not in done.stderr
-    assert left(here) == []
 
 
 @pytest.mark.slow

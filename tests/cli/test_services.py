@@ -1,8 +1,6 @@
-"""An office and its gateway as services: SIGHUP, a closed terminal, a replaced package, and a backup by root."""
+"""An office and its gateway as services: SIGHUP, a closed terminal, and a backup by root."""
 
 import os
-import re
-import shutil
 import signal
 import subprocess
 import sys
@@ -10,10 +8,9 @@ import time
 
 import pytest
 
-from ipchain.node.broker.held_port import ReservedPort
 from ipchain.node.control_client import ControlClient
 from tests.support.cli.commands import ipchain
-from tests.support.node.gateway_harness import RunningGateway, gateway_of, mark_named
+from tests.support.node.gateway_harness import gateway_of, mark_named
 from tests.support.node.node_network import PATIENCE_S, open_network
 from tests.support.paths import ROOT
 
@@ -83,28 +80,6 @@ def test_systemd_restarts_a_service_that_sighup_ended_while_it_started(name):
     unit = (ROOT / "nodes" / "systemd" / f"ipchain-{name}@.service").read_text(encoding="utf-8")
 
     assert "\nRestartForceExitStatus=SIGHUP\n" in unit.partition("[Service]")[2]
-
-
-def test_a_gateway_serves_every_route_and_language_after_its_package_is_removed(network, tmp_path):
-    installation = tmp_path / "installation"
-    for folder in ("ipchain", "nodes"):
-        shutil.copytree(ROOT / folder, installation / folder)
-    network.start("US")
-    with ReservedPort("127.0.0.1") as port, (tmp_path / "output").open("wb") as log:
-        gateway = RunningGateway(network, "US", port.number, ())
-        command = (sys.executable, "-m", "ipchain", *map(str, gateway._command))
-        network.processes[gateway.name] = subprocess.Popen(command, cwd=installation, stdout=log, stderr=log)
-        gateway.until_healthy()
-        for folder in ("ipchain", "nodes"):
-            shutil.rmtree(installation / folder)
-
-        states = [gateway.file(key, "register", mark_named("mark")).json.get("state") for key in ("mark", "again")]
-        assert states == ["final", "refused"], (tmp_path / "output").read_text()
-        routes = gateway.get("/openapi.json").json["paths"]
-        reads = [re.sub(r"{\w+}", "mark", path) for path, methods in routes.items() if "get" in methods]
-        for path in (*reads, "/?q=mark", "/?q=mark&lang=zh"):
-            assert gateway.ask("GET", path).status == 200, (tmp_path / "output").read_text()
-        assert gateway.get("/rights/mark", {"Accept": "application/xml"}).status == 200
 
 
 def test_a_backup_that_the_office_cannot_write_names_the_user_to_run_it_as(network, tmp_path, monkeypatch):

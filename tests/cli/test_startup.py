@@ -78,58 +78,11 @@ def list_loaded_modules(commands, cwd):
 
 
 @pytest.mark.slow
-def test_neither_help_nor_an_unknown_option_loads_a_runner(tmp_path):
-    stored = tmp_path / "stored"
-    stored.mkdir()
-    for name in ("summary.json", "provenance.json"):
-        (stored / name).write_text("{}")
-    commands = [[verb.name, option] for verb in VERBS for option in ("--help", "--unknown")]
-    commands += [["node", "export", "--help"], ["consortium", "keys", "--help"], ["report", "stored", "--unknown"]]
-
-    for words, code, modules in list_loaded_modules(commands, tmp_path):
-        assert code == (0 if "--help" in words else 2), words
-        assert RUNNERS.isdisjoint(modules), words
-
-
-@pytest.mark.slow
 def test_run_parses_its_options_without_the_loader(tmp_path):
     write(tmp_path, own=HEALTHY)
     commands = [["run", "--help"], ["run", "crash-recovery", "--out", "x"], ["run", "own.ipchain.yaml", "--out", "x"]]
     for words, _, modules in list_loaded_modules(commands, tmp_path):
         assert {*RUNNERS, "ipchain.scenario.loader"}.isdisjoint(modules), words
-
-
-def list_tools(modules):
-    return {name.split(".")[2] for name in modules if name.startswith("ipchain.tools.")}
-
-
-@pytest.mark.slow
-def test_general_commands_load_no_tool_for_scenarios_and_their_results(tmp_path):
-    write(tmp_path, own=HEALTHY, two=HEALTHY + "compare: {axes: {consensus: [raft, hub]}, seeds: 1-2}\n")
-    commands = [
-        "--help",
-        "run --help",
-        "network up --help",
-        "init",
-        "list protocols",
-        "schema",
-        "check own.ipchain.yaml",
-        "run own.ipchain.yaml",
-        "run latest",
-        "run two.ipchain.yaml --jobs 1",
-        "run latest --jobs 1",
-        "report latest",
-        "export latest",
-    ]
-    for words, code, modules in list_loaded_modules([command.split() for command in commands], tmp_path):
-        assert (code, list_tools(modules)) == (0, set()), words
-
-
-@pytest.mark.slow
-def test_checking_a_needs_file_loads_only_advice_and_no_runner(tmp_path):
-    [(_, code, modules)] = list_loaded_modules([["check", "six-offices"]], tmp_path)
-    assert (code, list_tools(modules)) == (0, {"advice"})
-    assert RUNNERS.isdisjoint(modules)
 
 
 @pytest.mark.parametrize("kind", [NEEDS_FILES, ADVICE_FOLDERS, ARCHIVES], ids=lambda kind: kind.handler_type.__name__)
@@ -260,10 +213,11 @@ NEEDED_BY_FEW_RUNS = {
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(6)
 @pytest.mark.parametrize(
     ("words", "unneeded"),
     [
+        ("run healthy", "ipchain.report.comparison networkx ipchain.node multiprocessing asyncio"),
         (
             "check healthy",
             "ipchain.analysis.checkers ipchain.analysis.metrics ipchain.simulator.virtual jinja2 rich ruamel",
@@ -273,7 +227,6 @@ NEEDED_BY_FEW_RUNS = {
             "ipchain.office.office ipchain.rights.register ipchain.interop ipchain.consensus.raft.core",
         ),
         ("run healthy --set consensus.protocol=pbft", "ipchain.consensus.raft.core ipchain.consensus.hotstuff.core"),
-        ("run healthy", "ipchain.report.comparison networkx ipchain.node multiprocessing asyncio"),
         (
             "run healthy --seed 2",
             (

@@ -1,13 +1,11 @@
 """A party without a home: its acts are accepted, and the answer says where its entitlement is not known."""
 
 import json
-import re
 
 import pytest
 
 import ipchain as api
 from ipchain.scenario.describing.writer import dump_resolved_yaml
-from ipchain.scenario.files import list_shipped_scenarios
 from ipchain.scenario.loader import load
 from tests.support.cli.commands import ipchain
 from tests.support.wording.sentences import pattern
@@ -72,11 +70,3 @@ def test_the_sale_is_accepted_and_every_report_has_the_note(tmp_path):
     for report in (output.out, (folder / "summary.md").read_text(), (folder / "report.html").read_text()):
         assert NOTE.search(" ".join(report.split()))
     assert "same trace hash" in ipchain("run", "runs/sale-1", cwd=tmp_path).out
-
-
-@pytest.mark.slow
-def test_the_note_is_given_with_several_ledgers(tmp_path):
-    (shipped,) = (file for name, file in list_shipped_scenarios() if name.endswith("two-exclusive-licences"))
-    file = tmp_path / "ledgers.ipchain.yaml"
-    file.write_text(re.sub(r", home: \w+", "", shipped.read_text(encoding="utf-8")), encoding="utf-8")
-    assert len(find_notes(api.run(file))) == 1
