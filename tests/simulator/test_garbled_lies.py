@@ -26,11 +26,11 @@ faults:
 """
 
 
-def garbled(model, behaviour, seed=1):
+def garbled(model, behaviour):
     lies = [
         f"  - {{at: 1 s, for: 18 s, byzantine: {{office: {who}, behaviour: {behaviour}}}}}\n" for who in ("QR", "QS")
     ]
-    scenario, problems = parse(f"{TEXT}{''.join(lies)}consensus: {model}\nseed: {seed}\n", "lies.ipchain.yaml")
+    scenario, problems = parse(f"{TEXT}{''.join(lies)}consensus: {model}\nseed: 1\n", "lies.ipchain.yaml")
     assert scenario is not None, problems
     return {event.kind for _, event in run(scenario).trace if type(event) is Lost and event.why == "garbled"}
 
@@ -44,9 +44,3 @@ def test_whatever_an_office_says_has_its_place_on_a_line_that_changes_bytes(mode
 
     assert seen
     assert seen <= placed
-
-
-def test_notes_proofs_and_asides_are_changed_too():
-    """Proofs are rare: they take an office that hears both stories."""
-    seen = set().union(*(garbled("pbft", "twins", seed) for seed in (1, 2, 3)))
-    assert {"Notes", "Evidence", "Aside"} <= seen

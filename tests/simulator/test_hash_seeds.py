@@ -7,6 +7,9 @@ import sys
 
 import pytest
 
+import ipchain
+from tests.support.paths import ROOT
+
 PLAYED = (
     ("leader-crash", "pbft"),
     ("healthy", "raft"),
@@ -17,37 +20,28 @@ PLAYED = (
     ("two-votes", "pbft"),
 )
 
-PLAY = """\
-import json
-import sys
-import ipchain
-
-told = {}
-for name, model in json.loads(sys.argv[1]):
-    result = ipchain.run(ipchain.load(name, overrides=(f"consensus.protocol={model}",)))
-    told[f"{name} {model}"] = [result.digest, len(result.trace), result.finding.value]
-print(json.dumps({"digests": told, "order": list({"EM", "RU", "AU", "JP", "US", "KR"})}))
-"""
+PLAY = f"import json, sys; from {__name__} import play; print(json.dumps(play(json.loads(sys.argv[1]))))"
 
 
-def played(hash_seed, runs):
-    run = subprocess.run(
-        [sys.executable, "-c", PLAY, json.dumps(runs)],
-        env={**os.environ, "PYTHONHASHSEED": hash_seed},
-        capture_output=True,
-        text=True,
-        check=True,
-        timeout=240,
-    )
-    return json.loads(run.stdout)
+def play(runs):
+    digests = []
+    for name, model in runs:
+        result = ipchain.run(ipchain.load(name, overrides=(f"consensus.protocol={model}",)))
+        digests.append([result.digest, len(result.trace), result.finding.value])
+    return {"digests": digests, "order": list(set(map(str, range(50))))}
 
 
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("runs", [PLAYED[:2], PLAYED[2:]], ids=["first", "others"])
 def test_shipped_scenarios_give_the_same_digest_under_two_hash_seeds(runs):
-    one, other = played("0", runs), played("12345", runs)
+    other_seed = "0" if os.environ.get("PYTHONHASHSEED") == "12345" else "12345"
+    environment = {**os.environ, "PYTHONHASHSEED": other_seed}
+    command = [sys.executable, "-c", PLAY, json.dumps(runs)]
 
-    assert one["order"] != other["order"], "the two processes really do iterate sets differently"
-    assert len(one["digests"]) == len(runs)
-    assert one["digests"] == other["digests"]
+    here = play(runs)
+    there = json.loads(subprocess.check_output(command, env=environment, cwd=ROOT, timeout=240))
+
+    assert here["order"] != there["order"], "the two processes really do iterate sets differently"
+    assert len(here["digests"]) == len(runs)
+    assert here["digests"] == there["digests"]

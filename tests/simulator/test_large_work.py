@@ -96,6 +96,7 @@ def test_the_figures_are_those_of_a_second_execution(name):
     assert replayed_measures(result.interoperability) == replayed_measures(again)
 
 
+@pytest.mark.slow
 def test_the_renewal_of_a_right_that_was_split_off_is_a_claim():
     """The first entry of a day is always replayed, so another filing comes first."""
     scenario, problems = parsed(f"""{THREE}

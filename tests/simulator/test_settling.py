@@ -62,6 +62,7 @@ def build_trace(entries_per_second):
     return trace
 
 
+@pytest.mark.slow
 def test_the_steady_state_is_tested_on_the_undisturbed_load_alone():
     growing_after_the_fault = build_trace([3, 2] * 35 + list(range(130)))
     faulty = build_scenario("faults: [{at: 70 s, for: 1 s, crash: QN}]\n")

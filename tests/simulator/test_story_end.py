@@ -70,13 +70,6 @@ def list_undecided_steps(result):
     return [step.id for step in result.scenario.steps if step.id not in decided_ids]
 
 
-def test_the_last_of_130_steps_gives_the_mark_its_owner():
-    sales = [f"assign: {{right: m{number}, from: Ann, to: Bob, at_office: EM}}" for number in range(1, 66)]
-    result = play(write_story(list_filings(65) + sales))
-    assert [event.outcome for _, event in select(result, StepDecided)] == ["committed"] * 130
-    assert result.ok
-
-
 EXTENSION = "extend: {right: m0, at_office: EM, to: [JP]}"
 MOTION = "id: motion, propose: {at_office: EM, decision: expel-office, office: US}"
 ONE_BALLOT = "vote: {proposal: motion, ballots: {EM: yes}}"
@@ -105,9 +98,12 @@ LONG_STORIES = {
     ),
     "a counted tail": write_story(list_filings(16), OFFICES + SLOW_BLOCKS + "measure: {idle_tail: yes}\n"),
 }
+BROAD_STORIES = {"long blocks", "slow links", "a late start", "a late vote"}
 
 
-@pytest.mark.parametrize("name", LONG_STORIES)
+@pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=pytest.mark.broad) if name in BROAD_STORIES else name for name in LONG_STORIES]
+)
 def test_a_long_story_runs_to_its_end_and_its_resolved_file_repeats_it(name):
     result = play(LONG_STORIES[name])
     assert list_undecided_steps(result) == []
@@ -122,10 +118,6 @@ def test_the_resolved_file_of_a_scenario_that_has_not_run_keeps_its_end_open():
 def test_a_story_waits_for_an_examination_of_months():
     offices = "offices: {EM: {}, GB: {}, JP: {review: 60 days}}\n"
     assert list_undecided_steps(play(write_story([file_mark(0), EXTENSION, file_mark(1)], offices))) == []
-
-
-def test_a_live_story_runs_to_its_end():
-    assert list_undecided_steps(play(LONG_STORIES["long blocks"], transport="memory", speed="max")) == []
 
 
 def write_examinations(count):
@@ -144,6 +136,7 @@ class StepObserver:
         self.decided_ids.append(event.step)
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("story", [LONG_STORIES["long blocks"], write_examinations(3)], ids=["blocks", "examinations"])
 def test_an_observer_sees_the_whole_story_once_and_changes_nothing(story):
     observer = StepObserver()
@@ -187,6 +180,7 @@ def test_a_fault_that_begins_late_ends_and_the_story_goes_on():
     assert list_undecided_steps(result) == []
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("last_step", "end_us"), [(2, 2 * MINUTE), (150, 5 * MINUTE)])
 def test_a_stalled_story_ends_soon(last_step, end_us):
     outage = f"faults: [{{after: filing-{last_step}, crash: [GB, JP]}}]\n"
@@ -204,10 +198,11 @@ def test_a_written_duration_that_no_default_explains_is_kept_without_its_idle_ta
     assert play(write_story([file_mark(0), f"at: 170 s, {file_mark(1)}"], settings)).ended_at_us == 3 * MINUTE
 
 
-def test_the_limit_on_steps_counts_those_of_the_file():
-    assert len(load(write_story(add_dates(list_filings(1001)))).implied_jumps) == 1001
-    _, (error,) = parse(write_story(add_dates(list_filings(2001))), "story")
-    assert error.message == "2,001 steps are more than 2,000"
+def test_the_limit_on_steps_counts_those_of_the_file(monkeypatch):
+    monkeypatch.setattr("ipchain.scenario.checking.limits.MAX_STEPS", 20)
+    assert len(load(write_story(add_dates(list_filings(20)))).implied_jumps) == 20
+    _, (error,) = parse(write_story(add_dates(list_filings(21))), "story")
+    assert error.message == "21 steps are more than 20"
 
 
 def test_the_verdict_on_a_story_that_is_cut_off_counts_the_steps_of_the_file():

@@ -155,6 +155,14 @@ CASES = {
     "fork of another ledger": (TWO_LEDGERS + SOUTH_FORKS, [NORTH_EXPECTED], VIOLATION),
     "stall of another ledger": (TWO_LEDGERS + SOUTH_STALLS, [NORTH_EXPECTED], STALLED),
 }
+BROAD_CASES = {
+    "fork beside an optional invariant",
+    "stall of a load",
+    "designation of a ledger that is down",
+    "sale that never crosses",
+    "vote that is still open on one of two ledgers",
+    "fork of another ledger",
+}
 
 
 def write_scenario(folder, text, expectations=()):
@@ -171,7 +179,9 @@ def read_suggestions(text):
     return re.split(r" - ", text.partition("'expect':")[2])[1:]
 
 
-@pytest.mark.parametrize("case", CASES)
+@pytest.mark.parametrize(
+    "case", [pytest.param(case, marks=pytest.mark.broad) if case in BROAD_CASES else case for case in CASES]
+)
 def test_an_unexpected_failure_does_not_pass_until_its_line_is_pasted(tmp_path, case):
     text, expectations, check_ids = CASES[case]
     result = ipchain.run(write_scenario(tmp_path, text, expectations))

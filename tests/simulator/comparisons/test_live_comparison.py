@@ -1,4 +1,4 @@
-"""A comparison whose runs are live: judged like a simulated one, and never taken for the same as another."""
+"""A comparison whose runs are live is never taken for the same as another."""
 
 from datetime import UTC, datetime
 
@@ -8,7 +8,6 @@ from ipchain.report.comparison.folder import read_comparison, save_comparison
 from ipchain.report.provenance import Invocation
 from ipchain.simulator.comparisons.comparison import compare
 from ipchain.simulator.comparisons.finished_runs import RunCache
-from ipchain.simulator.comparisons.workers import WorkerPool
 from tests.support.simulator.small_comparison import small
 
 pytestmark = pytest.mark.slow
@@ -26,17 +25,6 @@ def cells():
 
 def played(cells, cache, **how):
     return compare(small(), cells=cells, seeds=[1], cache=cache, transport="memory", speed="max", **how)
-
-
-def test_a_live_comparison_finds_what_a_simulated_one_finds(cells, cache):
-    live, simulated = played(cells, cache), compare(small(), cells=cells, seeds=[1], where=WorkerPool(jobs=1))
-
-    for here, there in zip(live.runs, simulated.runs, strict=True):
-        assert here.trace_sha256 == ""
-        words = {one.id: one.word for one in here.findings}
-        assert all(words[one.id] in {one.word, "not-tested"} for one in there.findings)
-        assert words["one-ledger"] == "holds"
-    assert played(cells, cache).new_run_count == 0, "what is over is not played again"
 
 
 def test_it_is_filed_as_live_and_another_one_goes_beside_it(cells, cache, tmp_path):

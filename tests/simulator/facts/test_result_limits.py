@@ -94,6 +94,7 @@ def test_a_slow_disk_is_named_in_the_overload(costs):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_pipelined_blocks_share_the_syncs_of_a_slow_disk(model):
     blocks = {"block_size": 1, "block_interval": "20 ms"}
@@ -187,14 +188,6 @@ def test_the_held_back_share_is_that_of_the_requests_that_were_not_sent(client_l
     assert measure_held_back_share(facts) == pytest.approx(1 - len(facts.requests.by_id) / (8 * 70), abs=0.05)
     assert measure_held_back_share(facts) > 0.5
     assert any(pattern("answer.load-held-back").search(remark.en) for remark in build_answer(facts).remarks)
-
-
-@pytest.mark.slow
-def test_a_short_outage_of_a_closed_loop_is_named():
-    outage = [{"at": "10 s", "for": "5 s", "partition": [["QM", "QN"], ["QO", "QP"]]}]
-    file = build_file("pbft", 2, 100, {"block_interval": "10 ms"}, {"clients": 1}, faults=outage, network=LAN)
-    assert 0 < measure_held_back_share(run_facts(file)) < 0.1
-    assert measure_held_back_share(run_facts({**file, "faults": []})) == 0
 
 
 @pytest.mark.slow

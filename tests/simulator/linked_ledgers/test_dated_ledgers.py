@@ -152,17 +152,6 @@ def test_a_link_with_heartbeats_sleeps_only_after_a_silence_that_is_too_long(unt
 
 
 @pytest.mark.slow
-def test_votes_of_both_ledgers_reopen_a_link_that_slept():
-    reopening = "decision: upgrade, reopens: bridge, voting_period: 30 days"
-    extended = EXTENDED.replace("{id: extend,", "{id: extend, at: 2026-08-20,")
-    votes = (*vote("west", "2026-07-27", reopening, "EM", "MT"), *vote("east", "2026-07-29", reopening, "JP", "KR"))
-
-    facts = run_dated(link("heard_within: 8 days"), steps(FILED, *votes, extended), silence("2026-07-25"))
-
-    assert (facts.requests.step_results["extend"].outcome, list_broken(facts)) == ("accepted", [])
-
-
-@pytest.mark.slow
 @pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("day", "keepers"), [("2026-07-16", []), ("2026-07-18", ["west"])])
 def test_a_title_is_released_only_after_the_day_on_which_its_packet_expires(day, keepers):

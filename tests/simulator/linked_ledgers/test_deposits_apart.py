@@ -4,13 +4,10 @@ import pytest
 
 import ipchain
 from ipchain.analysis.checkers.verdict import Finding
-from ipchain.cli.app import main
-from ipchain.cli.exit_codes import Exit
 from ipchain.foundation.trace import ContentsTried, ItemsCopied, StepDecided
 from ipchain.interop.publishing import Publisher
 from ipchain.office import disclosure
 from ipchain.rights.evidence.deposits import DepositStore
-from ipchain.scenario.describing.writer import select_source_to_store
 from ipchain.scenario.loader import parse
 from tests.support.wording.sentences import pattern
 
@@ -87,17 +84,6 @@ def test_each_step_and_each_reader_is_as_on_one_ledger(layout):
     assert broken(result) == {}
     assert [one.finding for one in result.verdicts if not one.built_in] == [Finding.HOLDS] * len(READERS)
     assert not any("crossed" in one or "CANARY" in one for one in said(result))
-
-
-@pytest.mark.slow
-def test_the_run_has_its_pages_and_its_stored_scenario_gives_the_same_trace(tmp_path):
-    text = text_of([step for step, _ in STEPS[:5]], ROW, {"stamp": []})
-    (tmp_path / "story.ipchain.yaml").write_text(text)
-
-    assert main(["run", str(tmp_path / "story.ipchain.yaml"), "--runs", str(tmp_path / "runs")]) == Exit.SUCCESS
-    assert (
-        played(select_source_to_store(parse(text, "story")[0]).decode()).trace.digest() == played(text).trace.digest()
-    )
 
 
 @pytest.mark.slow

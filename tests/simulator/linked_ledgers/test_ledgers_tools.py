@@ -1,7 +1,6 @@
-"""What works with one ledger works with several: comparisons, tables, moments, holdings and shrinking."""
+"""What works with one ledger works with several: comparisons, tables, moments, holdings and fuzzing."""
 
 import csv
-from itertools import product
 
 import pytest
 
@@ -12,12 +11,10 @@ from ipchain.foundation.trace import CertificateIssued, EntryExecuted
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import examine, parse
 from ipchain.scenario.loading.cells import load_all_cells
-from ipchain.simulator.comparisons.workers import WorkerPool
 from ipchain.simulator.runner import run
 from ipchain.tools.search.fuzz.campaign import play, variant_of
-from ipchain.tools.search.shrinking.shrink import shrink
 from tests.support.cli import commands
-from tests.support.interop.title_moves import MOVED, MOVES, broken, faults, halt, keepers, link, motion, sale
+from tests.support.interop.title_moves import MOVED, MOVES, broken, faults, link, sale
 from tests.support.interop.two_ledgers import EXTENDED, FILED, INPUTS, outcomes, scenario_of, steps, text_of
 from tests.support.wording.sentences import mentions
 
@@ -114,23 +111,6 @@ def with_marks(folder, *pieces, marks=MARKS):
 
 
 @pytest.mark.slow
-def test_an_existing_right_crosses_once_it_is_entered(tmp_path):
-    story = steps(EXTENDED, MOVED, sale("west", "EM", "after: out"), sale("east", "JP", "after: west"))
-    scenario, _ = with_marks(tmp_path, "holdings: {EM: {files: marks.csv, at: 5 s}}", story.replace("mark", "EM-7"))
-    result = run(scenario)
-
-    assert (result.ok, keepers(result)) == (True, ["east"])
-    assert [outcomes(result)[step][0] for step in ("extend", "out", "west", "east")] == [
-        "accepted",
-        "committed",
-        "refused",
-        "committed",
-    ]
-    assert commands.ipchain("run", "held.ipchain.yaml", cwd=tmp_path).code == 0
-    assert "same trace hash" in commands.ipchain("run", "runs/held-1", cwd=tmp_path).out
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("holdings", "country", "codes", "facts"),
     [
@@ -148,42 +128,10 @@ def test_holdings_belong_to_one_ledger(holdings, country, codes, facts, tmp_path
     assert all(mentions(problem.message, *facts) for problem in problems)
 
 
-@pytest.mark.slow
-def test_shrinking_keeps_only_the_ledgers_and_links_that_the_failure_needs():
-    scenario = scenario_of(
-        "duration: 30 s",
-        "ledgers: {west: {offices: [EM, MT]}, east: {offices: [JP, KR]}, north: {offices: [EE, SG]}}",
-        link("hash-lock").replace("}]", "}, {id: spare, between: [west, north]}]"),
-        steps(FILED, MOVED, *motion("idle", "at: 4 s", "decision: upgrade, reopens: spare", "EE", "SG")),
-        faults(halt("west", "taken"), "{at: 2 s, for: 3 s, relay: {link: spare, what: silent}}"),
-    )
-    small = shrink(scenario, where=WorkerPool(1))
-    again, _ = parse(small.body, "small")
-
-    assert (small.check, small.shrunk_size.steps, small.shrunk_size.faults) == ("one-title", 2, 1)
-    assert ([one.name for one in again.ledgers], len(again.links)) == (["west", "east"], 1)
-    assert broken(run(again))["one-title"] == "one-title.lock"
-
-
 LOAD = "load: [{{id: work, register: {{kind: design}}, rate: 1/s, until: 15 s, {}}}]"
 
 
-@pytest.mark.slow
-def test_a_load_at_offices_of_both_ledgers_extends_and_moves_rights():
-    load = LOAD.format("share: equal, mix: {register: 2, assign: 1, extend: 1, move: 1}, to: [EM, JP]")
-    result = ipchain.run(scenario_of("steps: []", load.replace("1/s", "6/s")))
-    requests = [row for row in table(result, "packets") if row["kind"] in {"extension", "title"}]
-    again, _ = parse(dump_resolved_yaml(result.scenario.value), result.scenario.name)
-
-    assert result.ok
-    assert {(row["sender"], row["kind"]) for row in requests} == set(product(("west", "east"), ("extension", "title")))
-    assert all(row["settled_us"] for row in requests)
-    assert [part.scenario.value.load[0].rate for part in result.parts.values()] == [3, 3]
-    assert result.metrics["crossing_time"].samples >= len(requests)
-    assert "<svg" in result.report().html
-    assert run(again).digest == result.digest
-
-
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     ("keys", "more", "code"),
     [

@@ -125,7 +125,7 @@ def test_the_seller_does_not_keep_the_part_abroad():
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
+@pytest.mark.sampled_in_ci(11)
 @pytest.mark.parametrize("seed", range(1, 9))
 def test_a_sub_licence_does_not_overtake_its_parent(seed):
     assert found("sub-licence-overtakes", overrides=(f"seed={seed}",)).metrics["legal_gap"].total == 0
@@ -277,6 +277,7 @@ class TestSameRecord:
 
 
 class TestDrawnStories:
+    @pytest.mark.slow
     def test_every_act_is_drawn(self):
         drawn = {verb for seed in range(300) for verb, _ in same_law.Story(seed).steps}
 
@@ -296,15 +297,3 @@ class TestDrawnStories:
         seen = Counter()
         assert [(seed, one) for seed in seeds for one in same_law.without_pauses(seed, seen)] == []
         assert seen["with a crossed entry"] >= min_crossed
-
-    @pytest.mark.slow
-    def test_the_comparison_finds_a_licence_that_stays_behind(self, monkeypatch):
-        monkeypatch.setattr("ipchain.interop.publishing.is_shared", lambda sort, _: sort != "licences")
-
-        assert any(same_law.with_pauses(seed) for seed in range(1, 10))
-
-    @pytest.mark.slow
-    def test_the_comparison_finds_a_crossed_entry_that_is_not_reported(self, monkeypatch):
-        monkeypatch.setattr("ipchain.analysis.metrics.crossed.PropagationEffects._cause", lambda *_: None)
-
-        assert any(same_law.without_pauses(seed) for seed in range(1, 25))

@@ -79,6 +79,7 @@ def test_nothing_crosses_a_dead_network_and_delivery_is_not_tested(overrides):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(
     "setting",
     [

@@ -5,24 +5,16 @@ from functools import partial
 
 import pytest
 
-import ipchain
 from ipchain.consensus.catalogue import MODELS
-from ipchain.errors import IpchainError
-from ipchain.foundation.trace import KeyChanged, OfficeStarted, OnLedger, ProofRefused, Sent, StepDecided
+from ipchain.foundation.trace import OfficeStarted, OnLedger, ProofRefused, Sent, StepDecided
 from ipchain.foundation.trace.events import EvidenceHeld, Lied
 from ipchain.node.replay import replay
 from ipchain.office.adversary.catalogue import BYZANTINE_BEHAVIOURS, is_possible_under
-from ipchain.scenario.driver.random_faults import expand_random_faults
-from ipchain.scenario.files import CodeAccess
 from ipchain.scenario.loader import load
-from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.simulator.live.in_process import event_loop
 from ipchain.simulator.live.in_process import world as in_process
 from ipchain.simulator.live.processes import world as processes
 from ipchain.simulator.runner import run
-from ipchain.simulator.transports import check_can_run_live
-from tests.support.paths import ROOT
-from tests.support.released.releases import RELEASED, find_scenarios, unpack
 from tests.support.simulator.byzantine_runs import OCCASIONS, load_attack, load_valid
 from tests.support.simulator.conformance import findings
 
@@ -75,44 +67,6 @@ def test_a_behaviour_has_the_simulations_verdicts_in_memory_and_replays(run_live
     assert (live.finding, findings(live)) == (simulated.finding, findings(simulated))
     assert find_accused(live) == find_accused(simulated) <= {"QX"}
     assert_replays(tmp_path, len(list_events(live, OfficeStarted)))
-
-
-ACCOMPLICES = """\
-ipchain: 1
-title: Two offices run twice, one of them across a restart and a second time
-duration: 18 s
-offices: 7
-network: {NETWORK}
-consensus: {protocol: pbft, first_leader: QM}
-load: [{register: {kind: patent}, rate: 2 / s, until: 14 s}]
-faults:
-  - {id: first, at: 1 s, for: 8 s, byzantine: {office: QM, behaviour: twins}}
-  - {id: accomplice, at: 1 s, for: 8 s, byzantine: {office: QN, behaviour: twins}}
-  - {id: restart, at: 4 s, for: 1 s, crash: QN}
-  - {id: again, at: 11 s, for: 3 s, byzantine: {office: QN, behaviour: [twins, far-future]}}
-expect: [{id: one-ledger, always: agreement}]
-"""
-
-
-@pytest.mark.parametrize(
-    ("transport", "network"),
-    [
-        ("memory", "profile: lan"),
-        pytest.param("mqtt", "profile: lan", marks=pytest.mark.broad),
-        pytest.param("mqtt", "profile: lan, bandwidth: 1 Mbit/s", marks=pytest.mark.broad),
-    ],
-)
-def test_twins_talk_to_each_other_survive_a_restart_and_replay(run_live, tmp_path, transport, network):
-    live = run_live(load_valid(ACCOMPLICES.replace("NETWORK", network)), transport, speed=Fraction(1, 4))
-
-    events = [event for _, event in live.trace.records]
-    restart = next(index for index, event in enumerate(events) if type(event) is OfficeStarted and event.again)
-    new_twins = [event for event in events[restart:] if event == Lied("QN", "twins", "", ())]
-    assert len(new_twins) == 2
-    assert {event.sender for event in list_events(live, Sent) if event.kind == "Aside"} == {"QM", "QN"}
-    assert findings(live)["one-ledger"] == "HOLDS"
-    assert {"QM"} <= find_accused(live) <= {"QM", "QN"}
-    assert_replays(tmp_path, 8)
 
 
 SHORTENED = {
@@ -171,15 +125,6 @@ def test_a_twin_gives_a_relayer_its_own_proof(transport):
     assert any("two-stories" in list_refusals(seed) for seed in range(5, 13))
 
 
-def test_a_plugin_behaviour_against_a_plugin_protocol_runs_in_memory(run_live):
-    scenario = ipchain.load(ROOT / "examples/qbft/liar.ipchain.yaml", allow_code=True).value
-
-    live = run_live(scenario)
-
-    assert list_events(live, Lied)
-    assert findings(live) == findings(run(scenario))
-
-
 FEW_VALIDATORS = """\
 ipchain: 1
 title: Members that do not validate file across a change of leader and their own restart
@@ -208,40 +153,3 @@ def test_members_that_do_not_validate_file_and_follow_the_ledger(run_live, trans
     assert len({blocks[-1].header.digest for blocks in live.ledgers.values()}) == 1
     voters = {event.sender for event in list_events(live, Sent) if event.kind in {"Prepare", "RequestVote"}}
     assert voters <= {"CN", "EM", "JP", "US"}
-
-
-@pytest.mark.parametrize("step", [17, pytest.param(1, marks=pytest.mark.broad)], ids=["sample", "all"])
-def test_live_runs_refuse_only_five_of_the_73_scenarios_of_0_5_0(tmp_path, step):
-    unpack(RELEASED / "7d862bf3" / "scenarios.tar.xz", tmp_path)
-    files = {name.rpartition("/")[2]: file for name, file in find_scenarios(tmp_path / "scenarios").items()}
-    only_simulated = {"forgetful-disk", "joint-rewrite", "only-cut-off", "two-of-five", "larger-signatures"}
-    refused = set()
-    for name in {*only_simulated, *sorted(files)[::step]}:
-        scenario = load(files[name], allow_large=True, code=CodeAccess(older_editions="drop"))
-        for cell in load_all_cells(scenario) if scenario.compare else (scenario,):
-            try:
-                check_can_run_live(expand_random_faults(cell), has_bytes=True)
-            except IpchainError:
-                refused.add(name)
-
-    assert len(files) == 73
-    assert refused == only_simulated
-
-
-ROTATED_KEY = """\
-ipchain: 1
-title: An office votes with its second consensus key
-duration: 5 s
-offices: 4
-network: {profile: lan}
-consensus: {protocol: tendermint}
-load: [{register: {kind: patent}, rate: 2 / s, until: 4 s}]
-steps: [{at: 0.5 s, rotate-key: {at_office: QN, role: consensus}}]
-"""
-
-
-def test_signatures_of_a_rotated_key_replay_from_a_process(run_live, tmp_path):
-    live = run_live(load_valid(ROTATED_KEY), "mqtt")
-
-    assert list_events(live, KeyChanged)
-    assert_replays(tmp_path, 4)

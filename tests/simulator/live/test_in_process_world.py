@@ -140,6 +140,7 @@ def test_the_check_above_sees_a_host_that_speaks_too_early(monkeypatch):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @BOTH
 def test_a_crash_loses_what_was_not_synced_and_nothing_that_was_said(settings):
     faults = tuple(fault("crash", Crash((X[n % 4],)), 3 + n * 1.1, 0.7, f"c{n}") for n in range(8))

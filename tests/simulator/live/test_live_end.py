@@ -70,6 +70,7 @@ def test_a_run_goes_on_for_as_long_as_it_was_late_so_that_what_began_late_has_al
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("fault", LOSSES_OF_QUORUM)
 def test_a_permanent_fault_lasts_through_the_extension(run_late, fault):
     event_types = list_event_types(run_late(load_outage(fault)))
@@ -80,6 +81,7 @@ def test_a_permanent_fault_lasts_through_the_extension(run_late, fault):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("fault", LOSSES_OF_QUORUM)
 def test_the_ledger_recovers_in_the_extension_from_a_fault_that_ends(run_late, fault):
     event_types = list_event_types(run_late(load_outage(f"until: 7999 ms, {fault}")))

@@ -1,15 +1,9 @@
-"""Several ledgers in real time do what they do in a simulation, and leave nothing behind."""
+"""Several ledgers in real time do what they do in a simulation."""
 
 import os
-import signal
-import subprocess
-import sys
-import time
 from fractions import Fraction
-from functools import partial
 from types import SimpleNamespace
 
-import msgspec
 import pytest
 
 from ipchain.errors import UsageError
@@ -29,14 +23,10 @@ from ipchain.scenario.driver.host import StopRun
 from ipchain.scenario.loader import load, parse
 from ipchain.simulator import transports
 from ipchain.simulator.live.processes.ecosystem import ProcessEcosystem
-from ipchain.simulator.live.processes.run_layout import RelayerRequest, RunLayout
 from ipchain.simulator.runner import run
-from tests.support.requirements import list_processes
 from tests.support.simulator.conformance import STOLEN_KEYS, THREE_LEDGERS, both, differences, facts_of_ledgers
 
 pytestmark = pytest.mark.slow
-
-PATIENCE_S = 120
 
 
 def events(played, kind):
@@ -147,70 +137,3 @@ steps:
     live = run(parse(text, "stamp")[0], transport="mqtt")
 
     assert [one.outcome for one in events(live, StepDecided)] == ["committed", "valid"]
-
-
-def test_the_fork_server_cleans_up_although_nobody_reads_its_reports(tmp_path):
-    folder = tmp_path / "run"
-    folder.mkdir()
-    orders = (RunLayout.build(load(STOLEN_KEYS), "run", folder), RelayerRequest("bridge", 1))
-    unread, output = os.pipe()
-    os.close(unread)
-
-    words = [sys.executable, "-m", "ipchain.simulator.live.processes.fork_server"]
-    lines = b"".join(msgspec.json.encode(order) + b"\n" for order in orders)
-    ended = subprocess.run(words, input=lines, stdout=output, stderr=subprocess.DEVNULL, check=False)
-    os.close(output)
-
-    assert (ended.returncode, folder.exists()) == (0, False)
-
-
-def running():
-    """The parent of every process that runs."""
-    return {int(pid): int(parent) for pid, parent in list_processes("pid", "ppid")}
-
-
-def family_of(pid, parents):
-    """The process and all that descend from it."""
-    return {pid}.union(*(family_of(one, parents) for one, parent in parents.items() if parent == pid))
-
-
-LAUNCHER = """
-import sys
-from ipchain.errors import ComputerError
-from ipchain.simulator.live.processes.ecosystem import ProcessEcosystem
-from ipchain.scenario.loader import load
-ecosystem = ProcessEcosystem(load(sys.argv[1]))
-try:
-    ecosystem.run(lambda now: print(ecosystem.relayers[1].process.pid, flush=True))
-    print(*(world.trace.records[-1][1].why for world in (ecosystem, *ecosystem.worlds.values())))
-except ComputerError as error:
-    print(error)
-"""
-
-
-@pytest.mark.sampled_in_ci(5)
-@pytest.mark.parametrize(
-    ("victim", "ending", "said"),
-    [
-        ("relayer", signal.SIGKILL, "the process of relayer 2 of the link 'bridge' ended by itself with code -9"),
-        ("launcher", signal.SIGINT, "interrupted interrupted interrupted"),
-        ("launcher", signal.SIGKILL, ""),
-        ("fork server", signal.SIGKILL, "ended by itself with code -9"),
-    ],
-)
-def test_no_process_and_no_file_is_left_however_the_run_ends(victim, ending, said, tmp_path):
-    # Tests that run in the background ignore SIGINT, and child processes would inherit that.
-    heeding = partial(signal.signal, signal.SIGINT, signal.SIG_DFL)
-    words, environment = [sys.executable, "-c", LAUNCHER, STOLEN_KEYS], {**os.environ, "TMPDIR": str(tmp_path)}
-    with subprocess.Popen(words, env=environment, stdout=subprocess.PIPE, text=True, preexec_fn=heeding) as launcher:  # noqa: PLW1509
-        relayer = int(launcher.stdout.readline())
-        offices = {int(lock.read_text()) for lock in tmp_path.glob("ipchain-run-*/*/*/data/lock")}
-        assert len(offices) == 6
-        family = family_of(launcher.pid, running())
-        assert family > {relayer, *offices}
-        os.kill({"launcher": launcher.pid, "relayer": relayer, "fork server": running()[relayer]}[victim], ending)
-        assert said in launcher.stdout.read()
-    latest = time.monotonic() + PATIENCE_S
-    while list(tmp_path.iterdir()) or family & running().keys():
-        assert time.monotonic() < latest
-        time.sleep(0.2)

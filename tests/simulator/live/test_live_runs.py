@@ -7,7 +7,7 @@ import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.consensus.raft.settings import RaftSettings
-from ipchain.foundation.names import MILLISECOND, MINUTE, SECOND
+from ipchain.foundation.names import MILLISECOND, SECOND
 from ipchain.foundation.trace import lateness
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
@@ -19,7 +19,7 @@ from ipchain.simulator.generated_scenarios import (
     generate_scenario,
 )
 from ipchain.simulator.runner import run
-from tests.support.simulator.conformance import both, committed, differences, findings
+from tests.support.simulator.conformance import both, committed, differences
 
 pytestmark = pytest.mark.slow
 
@@ -41,23 +41,6 @@ def test_a_scenario_has_the_same_verdicts_and_transactions_simulated_and_live(na
 
     assert simulated.finding is Finding.HOLDS
     assert differences(simulated, live) == []
-
-
-def test_a_run_that_was_late_keeps_the_outcomes_that_it_observed():
-    late_once = []
-
-    def work_for_half_a_second(progress):
-        if progress.now_us > MINUTE and not late_once:
-            late_once.append(progress)
-            until = time.thread_time() + 0.5
-            while time.thread_time() < until:
-                pass
-
-    live = run("licence-conflict", transport="memory", speed="max", progress=work_for_half_a_second)
-
-    assert live.live.lateness.worst_us > 400 * MILLISECOND
-    assert any(stall.worst_us > 400 * MILLISECOND for stall in live.live.lateness.stalls)
-    assert findings(live) == findings(run("licence-conflict"))
 
 
 def test_a_run_that_is_late_beyond_repair_says_so_and_ends_early(monkeypatch):

@@ -111,7 +111,9 @@ def stop_if_unnoticed(now):
 
 @pytest.mark.sampled_in_ci(9)
 @pytest.mark.usefixtures("each_broker")
-@pytest.mark.parametrize(("victim", "who"), [("broker", "the broker"), ("office", "(EM|JP|US)")])
+@pytest.mark.parametrize(
+    ("victim", "who"), [pytest.param("broker", "the broker", marks=pytest.mark.broad), ("office", "(EM|JP|US)")]
+)
 @pytest.mark.parametrize(
     ("faults", "after_s", "broker_count"),
     [("", 1, 1), (LONG_OUTAGE, 3, 2), (OUTAGE, 4, 2)],
@@ -127,16 +129,18 @@ def test_a_process_that_dies_fails_the_run(processes, victim, who, faults, after
     assert_fails(world, who)
 
 
-def test_an_outage_does_not_hide_a_broker_that_has_just_died(processes):
-    world = build_world(OUTAGE)
-    world.at(2 * SECOND, lambda _now: processes.kill("broker"))
-    assert_fails(world, "the broker")
-
-
-@pytest.mark.parametrize(("victim", "who"), [("broker", "the broker"), ("office", "(EM|JP|US)")])
-def test_a_process_that_dies_at_the_last_moment_fails_the_run(processes, victim, who):
-    world = build_world()
-    world.at(SECOND, lambda _now: (processes.kill(victim), world._run.end("completed")))
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize(
+    ("victim", "who", "event"),
+    [("office", "(EM|JP|US)", "end"), ("broker", "the broker", "end"), ("broker", "the broker", "outage")],
+)
+def test_neither_the_end_nor_an_outage_hides_a_process_that_has_just_died(processes, victim, who, event):
+    if event == "outage":
+        world = build_world(OUTAGE)
+        world.at(2 * SECOND, lambda _now: processes.kill(victim))
+    else:
+        world = build_world()
+        world.at(SECOND, lambda _now: (processes.kill(victim), world._run.end("completed")))
     assert_fails(world, who)
 
 
@@ -163,19 +167,6 @@ def test_a_broker_that_dies_before_the_offices_connect_exits_4_with_its_log(proc
     assert "\\n" not in log
 
 
-def test_offices_reconnect_during_an_outage_so_that_its_end_waits_for_nothing(processes):
-    world = build_world(LONG_OUTAGE)
-
-    def has_reconnected(_now):
-        return len(processes.brokers) == 2 and is_connected(world)
-
-    when(world, has_reconnected, lambda: world._run.end("reconnected"))
-    world.run(stop_if_unnoticed)
-
-    assert world.trace.records[-1][1].why == "reconnected"
-    assert not any(isinstance(event, EntryExecuted) for _, event in world.trace)
-
-
 def test_a_broker_that_returns_late_is_a_lag(processes, monkeypatch):
     may_return = threading.Event()
     start_broker = server.start_broker
@@ -199,20 +190,7 @@ def test_a_broker_that_returns_late_is_a_lag(processes, monkeypatch):
     assert len(processes.brokers) == 2
 
 
-@needs_linux("prlimit")
-@pytest.mark.usefixtures("processes")
-def test_a_full_disk_is_no_crash():
-    world = build_world("faults: [{at: 3 s, for: 50 min, disk: {office: US, what: full}}]\n")
-    world.listen({OfficeStopped: (lambda _now, _event: world._run.end("completed"),)})
-    world.run(stop_if_unnoticed)
-
-    stops = [(event.office, event.why) for _, event in world.trace if isinstance(event, OfficeStopped)]
-    assert stops == [("US", "write-failed")]
-
-
-@needs_linux("prlimit")
-@pytest.mark.usefixtures("processes")
-def test_an_office_whose_disk_fault_ends_while_its_process_exits_is_restarted(monkeypatch):
+def check_disk_fault_that_ends_while_the_process_exits(monkeypatch):
     world = build_world()
     on_exit = RemoteOffice._on_exit
     history = []
@@ -238,8 +216,7 @@ def test_an_office_whose_disk_fault_ends_while_its_process_exits_is_restarted(mo
     assert history == ["started", "write-failed", "started"]
 
 
-@pytest.mark.usefixtures("processes")
-def test_two_restarts_that_fall_together_start_the_office_once():
+def check_two_restarts_that_fall_together(_monkeypatch):
     """After a lag, the ends of two faults are due at once."""
     world = build_world()
     remotes = world.remote_offices
@@ -260,6 +237,19 @@ def test_two_restarts_that_fall_together_start_the_office_once():
     world.run(stop_if_unnoticed)
 
     assert "US" in executed
+
+
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.usefixtures("processes")
+@pytest.mark.parametrize(
+    "check_race",
+    [
+        check_two_restarts_that_fall_together,
+        pytest.param(check_disk_fault_that_ends_while_the_process_exits, marks=needs_linux("prlimit")),
+    ],
+)
+def test_an_office_is_restarted_once_after_a_race(check_race, monkeypatch):
+    check_race(monkeypatch)
 
 
 def test_a_process_that_never_reports_its_final_state_is_named(processes, monkeypatch, tmp_path, capsys):

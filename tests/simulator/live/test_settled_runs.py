@@ -103,6 +103,7 @@ def test_linked_ledgers_wait_for_a_packet_in_flight():
     assert 40 * SECOND < live.ended_at_us < live.scenario.duration_us
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     ("check", "is_early_end_safe"),
     [

@@ -34,6 +34,7 @@ def test_while_the_broker_is_down_no_message_passes_and_nothing_becomes_final(mo
     assert blocks(played, 25, 60)
 
 
+@pytest.mark.slow
 def test_a_second_outage_that_begins_within_the_first_ends_with_the_later_one():
     down = Broker("down")
     played = world(faults=(fault("broker", down, 10, 10, "one"), fault("broker", down, 15, 10, "two")))

@@ -74,6 +74,7 @@ def test_members_of_pbft_sign_nothing_from_a_time_that_has_not_come_and_replace_
     assert converged(wrong)
 
 
+@pytest.mark.slow
 def test_small_errors_of_every_clock_change_no_leader():
     skews = tuple(
         fault("clock_skew", ClockSkew((office,), offset_us=by * SECOND, drift_ppm=50 * by), 0, 60, office)

@@ -93,6 +93,7 @@ faults:
     assert [at // SECOND for at, event in events(world, "StepDecided") if event.step == "later"] in ([35], [36])
 
 
+@pytest.mark.slow
 def test_a_sync_that_began_on_a_slow_disk_ends_at_the_normal_pace():
     world = run("{id: slow, at: 3 s, for: 10 s, disk: {office: QN, what: slow}}", disk="300 ms")
 

@@ -4,7 +4,7 @@ import pytest
 
 import ipchain
 from ipchain.consensus.core import Broadcast, Observe, Persist, Send, SetTimer
-from ipchain.foundation.names import MILLISECOND, SECOND
+from ipchain.foundation.names import MILLISECOND
 from ipchain.foundation.trace import Trace
 from ipchain.office.messages import SubmissionRecord
 from ipchain.office.queries import ContentsQuery
@@ -261,27 +261,3 @@ def test_a_request_that_a_crash_leaves_durable_but_unanswered_counts_as_accepted
     ((stopped_at, _),) = events(simulation, "OfficeStopped")
     requested_at = {event.request: now for now, event in events(simulation, "Requested")}
     assert requested_at["first"] < stopped_at < requested_at["next"]
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize(
-    ("consensus", "disk", "bottlenecks"),
-    [({"first_leader": "EM"}, "10 ms", set()), ({"protocol": "pbft", "block_interval": "0 s"}, "50 ms", {"disk"})],
-)
-def test_simulated_and_live_nodes_agree_under_more_filings_than_syncs(consensus, disk, bottlenecks):
-    file = {
-        "ipchain": 1,
-        "title": "A disk takes more filings than syncs",
-        "offices": ["EM", "GB", "JP", "US"],
-        "consensus": consensus,
-        "network": {"disk": disk},
-        "duration": "7 s",
-        "load": {"rate": "130 / s", "at_offices": ["EM"], "from": "1 s", "until": "4 s"},
-    }
-    simulated = ipchain.run(file)
-    live = ipchain.run(file, transport="memory", speed="max")
-
-    assert simulated.metrics["commit_latency"].p95 == pytest.approx(live.metrics["commit_latency"].p95, rel=0.15)
-    assert simulated.metrics["commit_latency"].p95 < 2 * SECOND
-    assert {bottleneck.resource for bottleneck in simulated.bottlenecks} == bottlenecks

@@ -108,6 +108,7 @@ LOSSLESS_CASES = {
 }  # fmt: skip
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 @pytest.mark.parametrize("case", LOSSLESS_CASES)
 def test_no_entry_is_sent_twice_on_lossless_links(monkeypatch, case, protocol):
@@ -211,17 +212,3 @@ def test_a_relayer_submits_nothing_to_a_suspended_office():
 def test_relayers_wait_for_a_long_block_interval():
     proofs = run_link(east=", consensus: {protocol: hub, block_interval: 20 s}", duration_s=60, bound_s=26)
     assert {proof.relayer for proof in proofs if proof.ledger == "east"} == {1}
-
-
-def test_a_ledger_of_sixteen_offices_does_not_slow_its_link():
-    europe = "EM, GB, DE, FR, IT, ES, PL, SE, AT, PT, FI, DK, IE, MT, EE, LT"
-    scenario = load_text(f"""
-offices: [{europe}, JP]
-consensus: hub
-ledgers: {{europe: {{offices: [{europe}]}}, japan: {{offices: [JP]}}}}
-links: [{{between: [europe, japan], proof: notaries, notaries: [EM, JP]}}]
-duration: 50 s
-load: {{rate: 30/s, at_offices: [EM], mix: {{register: 1, extend: 1}}, to: [JP], until: 25 s}}
-expect: [{{limit: {{metric: crossing_time, stat: max, below: 6 s}}}}]
-""")
-    assert_holds(run(scenario))

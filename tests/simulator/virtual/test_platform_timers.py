@@ -23,6 +23,7 @@ def block_times_s(variant, stopped):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("stopped", "documented_s"), [((), 5), (("GB",), 5 + 10), (("GB", "JP"), 5 + 10 + 20)])
 def test_besu_waits_its_block_period_and_a_timeout_that_doubles(stopped, documented_s):
     """Besu's manual: a block period of 5 s and a request timeout of 10 s. Messages add a little to each round."""

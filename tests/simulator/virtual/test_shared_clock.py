@@ -35,7 +35,8 @@ def play_together(worlds):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("order", [1, -1])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("order", [-1, 1])
 def test_worlds_on_one_clock_leave_the_traces_that_they_leave_alone(order):
     alone, together = three_worlds(), three_worlds(scheduler=Scheduler())
     for one in alone:

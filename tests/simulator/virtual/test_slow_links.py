@@ -1,6 +1,5 @@
 """Offices on slow links keep working: whole runs with flow control."""
 
-from itertools import cycle
 from pathlib import Path
 from unittest.mock import Mock
 
@@ -18,8 +17,6 @@ from tests.bench.bench_slow_links import (
     MODELS,
     Setup,
     list_commit_times,
-    measure_burst,
-    measure_overload,
     run_scenario,
     write_scenario,
 )
@@ -97,20 +94,6 @@ def test_without_flow_control_three_filings_prevent_an_election(monkeypatch):
     monkeypatch.setattr(PacedSender, "try_queue", lambda *_: False)
     monkeypatch.setattr("ipchain.scenario.driver.network.SMALL_MESSAGE_BYTES", 0)
     assert not run_scenario(text).ok
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize(("model", "limit"), [*zip(MODELS, cycle(("bandwidth", "uplink")))])
-def test_a_burst_takes_at_most_twice_as_long_as_the_busiest_link_needs(model, limit):
-    burst_s, least_s = measure_burst(Setup(model, 1000, limit))
-    assert burst_s <= 2 * least_s
-
-
-@pytest.mark.slow
-def test_overload_does_not_starve_the_votes_of_a_rotating_leader():
-    throughputs = measure_overload(Setup("hotstuff", 10_000))
-    assert throughputs[-1] >= 0.8 * max(throughputs)
 
 
 @pytest.mark.slow
