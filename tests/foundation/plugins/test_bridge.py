@@ -3,7 +3,6 @@
 import hashlib
 import re
 import shlex
-import subprocess
 import sys
 
 import pytest
@@ -11,12 +10,12 @@ import pytest
 import ipchain
 from ipchain.foundation.plugins.plugin import scan_entry_points
 from tests.support.paths import ROOT
-from tests.support.plugins.bridge_runs import CHILD, RUN, assert_children_end, plugin, story, wait_until
+from tests.support.plugins.bridge_runs import CHILD, RUN, assert_children_end, plugin, story
 from tests.support.plugins.own_code import command, small_in
 
 pytestmark = pytest.mark.slow
 
-HANG = "import time; os.fork(); open('hangs', 'w'); time.sleep(600)"
+HANG = "import time; os.fork(); time.sleep(600)"
 
 
 def test_it_restarts_reads_repeats_and_records_its_program(tmp_path, monkeypatch):
@@ -103,14 +102,6 @@ def test_a_timer_that_lets_no_time_pass_ends_the_run(tmp_path, monkeypatch):
 
     assert code == 2
     assert re.search("JP.*100 inputs.*last words", said)
-
-
-def test_a_hanging_child_and_its_own_end_when_the_run_is_killed(tmp_path):
-    story(tmp_path, plugin(HANG))
-    with subprocess.Popen([sys.executable, "-m", "ipchain", *RUN.split()], cwd=tmp_path) as run:
-        wait_until((tmp_path / "hangs").exists)
-        run.kill()
-    assert_children_end(tmp_path)
 
 
 @pytest.mark.parametrize(

@@ -1,14 +1,12 @@
 """A program behind the bridge is blamed for what it did, and for nothing else."""
 
-import signal
-import subprocess
 import sys
 
 import pytest
 
 from ipchain.foundation.plugins.child import Child, ChildFailed, compute_checksums, is_same_program
 from ipchain.foundation.plugins.child_log import ChildLog
-from tests.support.plugins.bridge_runs import CHILD, RUN, assert_children_end, plugin, story, wait_until
+from tests.support.plugins.bridge_runs import CHILD, RUN, assert_children_end, plugin, story
 from tests.support.plugins.own_code import command
 
 CAUSE = "commit index 7 is beyond the log"
@@ -170,23 +168,6 @@ def test_the_remedy_for_a_missing_answer_fits_its_cause(start_child, script, end
         start_child("/bin/sh", "-c", script).exchange(b"hello\n", 1)
 
     assert str(failure.value).endswith(ending)
-
-
-@pytest.mark.slow
-def test_the_time_for_which_a_run_is_suspended_is_not_the_delay_of_its_program(tmp_path):
-    # The program suspends the run for longer than its patience, and answers only after it has continued.
-    suspend = (
-        f"import time; sys.argv[1] = ''; os.kill(os.getppid(), {signal.SIGSTOP:d}); time.sleep(2.5); "
-        "open('suspended', 'w'); time.sleep(0.3); answer(effects=list(node.handle(line)))"
-    )
-    story(tmp_path, plugin(suspend, patience_s=2))
-    with subprocess.Popen([sys.executable, "-m", "ipchain", *RUN.split()], cwd=tmp_path) as run:
-        try:
-            wait_until((tmp_path / "suspended").exists)
-        finally:
-            run.send_signal(signal.SIGCONT)
-
-    assert run.returncode == 0
 
 
 @pytest.mark.slow

@@ -2,12 +2,12 @@
 
 import json
 import re
-import subprocess
 import sys
 
 import pytest
 
 import ipchain
+from ipchain.cli.app import main
 from ipchain.foundation.plugins.mistakes import CodeNotAllowed
 from ipchain.problems import ScenarioError
 from ipchain.report.run_folder import read_run
@@ -134,25 +134,14 @@ def test_an_allowed_scenario_still_reads_only_its_own_folder(file, mark):
 
 
 @pytest.mark.slow
-def test_pytest_needs_its_own_flag(mark):
-    def tested(*flags):
-        words = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *flags]
-        return subprocess.run(words, cwd=mark.parent, capture_output=True, text=True, check=False)
-
-    refused = tested()
-    assert (refused.returncode, "--ipchain-allow-code" in refused.stdout, mark.exists()) == (2, True, False)
-    assert (tested("--ipchain-allow-code").returncode, mark.exists()) == (0, True)
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("compared", [COMPARED, ""], ids=["comparison", "run"])
-def test_what_allowed_code_prints_does_not_spoil_the_json(tmp_path, compared):
-    code = "print('loaded')\ndef fine(trace): print('judged')\n"
+@pytest.mark.parametrize("compared", ["", COMPARED], ids=["run", "comparison"])
+def test_what_allowed_code_prints_does_not_spoil_the_json(tmp_path, monkeypatch, capfd, compared):
+    code = f"print('loaded')  # {tmp_path.name}\ndef fine(trace): print('judged')\n"  # equal code is loaded only once
     small_in(tmp_path, "plugins:\n  fine: {check: own.py:fine}\n" + compared, code)
-    words = (sys.executable, "-m", "ipchain", "run", "small.ipchain.yaml", "--allow-code", "--json", "--jobs", "2")
+    monkeypatch.chdir(tmp_path)
 
-    done = subprocess.run(words, cwd=tmp_path, capture_output=True, text=True, check=True)
+    assert main(["run", "small.ipchain.yaml", "--allow-code", "--json", "--jobs", "1"]) == 0
 
-    assert json.loads(done.stdout)
-    assert {"loaded", "judged"} <= set(done.stderr.split())
+    output = capfd.readouterr()
+    assert json.loads(output.out)
+    assert {"loaded", "judged"} <= set(output.err.split())

@@ -94,6 +94,7 @@ def get_hits(result):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("faults", "find_end"),
     [
@@ -167,13 +168,13 @@ def test_neither_fault_excuses_an_early_acknowledgement(folder, fault):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(
     ("delay", "end", "bug", "verdict"),
     [
+        ("2 min", "", "", "not-tested"),
         ("50 ms", "", "", "holds"),
         ("50 ms", "", "ignores-late-writes", "does-not-hold"),
-        ("2 min", "", "", "not-tested"),
         ("2 min", "until: 4 s, ", "", "holds"),
         ("2 min", "until: 4 s, ", "ignores-late-writes", "does-not-hold"),
     ],

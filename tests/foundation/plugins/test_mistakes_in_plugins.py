@@ -93,8 +93,8 @@ def test_every_kind_of_plugin_is_told_what_is_wrong(lines, code, words, tmp_path
 
 
 @pytest.mark.sampled_in_ci(3)
-@pytest.mark.parametrize("more", ["--seeds 1-2 --jobs 2", "--transport memory --speed max", "--transport mqtt"])
-def test_the_line_comes_back_from_other_processes(more, tmp_path):
+@pytest.mark.parametrize("more", ["--transport memory --speed max", "--seeds 1-2 --jobs 2", "--transport mqtt"])
+def test_the_line_comes_back_from_live_runs_and_workers(more, tmp_path):
     assert "own.py:11: KeyError" in refusal(tmp_path, "consensus: own.py:Own", PROTOCOL % "yield {}[1]", more)
 
 

@@ -81,6 +81,7 @@ def index_verdicts(result):
     return verdicts
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("keys", "name"),
     [
@@ -154,6 +155,7 @@ def test_a_plugin_of_another_kind_leaves_the_invariant_alone(write_scenario):
     assert index_verdicts(run_file(path))["office-order"].finding is Finding.HOLDS
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     ("keys", "name"),
     [

@@ -35,16 +35,19 @@ def example(tmp_path):
     return shutil.copytree(ROOT / "examples/pysyncobj", tmp_path / "example")
 
 
-def test_a_large_append_that_heartbeats_overtake_is_delivered(example):
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize(
+    "line",
+    [
+        pytest.param("run slow-link.ipchain.yaml", id="heartbeats overtake a large append"),
+        "fuzz pysyncobj_core.py:PySyncObj --seeds 880016-880016",
+        "fuzz pysyncobj_core.py:PySyncObj --seeds 880025-880025",
+    ],
+)
+def test_slow_links_raise_no_alarm(example, line):
     (example / "slow-link.ipchain.yaml").write_text(SLOW_LINK)
 
-    assert command("run slow-link.ipchain.yaml --allow-code", example)[0] == 0
-
-
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("seed", [880016, 880025])
-def test_schedules_with_slow_links_raise_no_alarm(example, seed):
-    assert command(f"fuzz pysyncobj_core.py:PySyncObj --allow-code --seeds {seed}-{seed}", example)[0] == 0
+    assert command(f"{line} --allow-code", example)[0] == 0
 
 
 def test_the_log_of_a_former_leader_is_not_repaired_over_a_slow_link(example):

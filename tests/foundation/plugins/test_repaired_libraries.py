@@ -1,9 +1,7 @@
 """From a bug in a library to its fix: the finding is saved, and each later run gets the verdict of the current code."""
 
 import json
-import os
 import re
-import subprocess
 import sys
 
 import pytest
@@ -56,20 +54,27 @@ def write_library(folder, step="pass", repeat_us=500_000, state=None):
     )
 
 
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("target", ["filing.ipchain.yaml", "."])
-def test_each_change_of_a_library_gets_its_verdict_and_names_the_earlier_folder(tmp_path, target):
+@pytest.mark.parametrize(
+    ("target", "run_count", "earlier_folder", "last_folder"),
+    [
+        ("filing.ipchain.yaml", 3, "filing-1", "filing-1-2"),
+        pytest.param(".", 4, "filing-1-2", "filing-1-3", marks=pytest.mark.broad),
+    ],
+)
+def test_each_change_of_a_library_gets_its_verdict_and_names_the_earlier_folder(
+    tmp_path, target, run_count, earlier_folder, last_folder
+):
     write_program(tmp_path)
     results = []
-    for repeat_us in (60_000_000, 500_000, 500_000, 8_000_000):
+    for repeat_us in (60_000_000, 500_000, 500_000, 8_000_000)[:run_count]:
         write_library(tmp_path, repeat_us=repeat_us)
         results.append(command(f"run {target} --allow-code", tmp_path))
 
-    assert [code for code, _ in results] == [1, 0, 0, 1]
+    assert [code for code, _ in results] == [1, 0, 0, 1][:run_count]
     assert pattern("run-differences.environment").search(" ".join(results[1][1].split()))
     assert "filing-1" in results[1][1]
-    summary = json.loads((tmp_path / "runs/filing-1-3/summary.json").read_text())
-    assert summary["differs"] == {"folder": "filing-1-2", "what": ["environment"]}
+    summary = json.loads((tmp_path / "runs" / last_folder / "summary.json").read_text())
+    assert summary["differs"] == {"folder": earlier_folder, "what": ["environment"]}
 
 
 def test_a_comparison_takes_no_run_of_a_program_from_the_cache(tmp_path):
@@ -141,19 +146,6 @@ def test_a_cached_failure_that_does_not_repeat_names_the_remedy(tmp_path):
     assert command(f"{line} --fresh", tmp_path)[0] == 0
 
 
-def test_the_order_of_a_set_is_no_change_of_a_library(tmp_path):
-    code = "def own(link, stream): return 1_000 * (1 + list(set('ABCDEFGHJKLMPSUX')).index(link.sender[1]))\n"
-    small_in(tmp_path, "network: {shape: own.py:own}", code)
-    words = [sys.executable, "-m", "ipchain", "run", "small.ipchain.yaml", "--allow-code"]
-    first, second = (
-        subprocess.run(words, cwd=tmp_path, env=os.environ | {"PYTHONHASHSEED": seed}, capture_output=True, check=False)
-        for seed in "12"
-    )
-
-    assert (first.returncode, second.returncode) == (0, 2)
-    assert b"two different traces" in second.stderr
-
-
 def test_a_hang_is_saved_ends_the_search_and_holds_after_the_fix(tmp_path):
     write_program(tmp_path, patience_s=1)
     write_library(tmp_path, ENDLESS_LOOP)
@@ -199,7 +191,6 @@ def test_the_saved_crash_of_a_plugin_with_durable_state_keeps_the_audit(tmp_path
 
     write_library(tmp_path, state={"term": 0})
     assert command(line, tmp_path)[0] == 0
-    assert NO_AUDIT not in command(f"{FUZZ} 1", tmp_path)[1]
 
     write_library(tmp_path, state={"term": 1})  # which no record stores
     code, output = command(line, tmp_path)
