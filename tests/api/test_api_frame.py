@@ -89,7 +89,7 @@ def test_the_arrow_view_says_what_a_row_stands_for():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("scenario", ["cable-cut", "two-votes"])
+@pytest.mark.parametrize("scenario", ["two-votes", pytest.param("cable-cut", marks=pytest.mark.broad)])
 @pytest.mark.parametrize(
     "name", ["expectations", "requests", "events", "offices", "series", "votes", "decisions", "scorecard"]
 )

@@ -32,6 +32,7 @@ def test_set_gives_another_scenario_and_leaves_the_first():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("path", "value", "as_text"),
     [

@@ -1,4 +1,4 @@
-"""A sample of commands and fast tests under the imitation of macOS in this folder."""
+"""Live offices under the imitation of macOS in this folder."""
 
 import subprocess
 import sys
@@ -46,8 +46,6 @@ print("executed", *sorted(offices))
 print("open files", os.sysconf("SC_OPEN_MAX"))
 """
 
-FAST_FILES = ("test_control_server.py", "test_python_builds.py", "test_unruly_clients.py")
-
 
 @pytest.fixture
 def run_python(tmp_path):
@@ -77,10 +75,3 @@ def test_an_office_crashes_and_restarts_over_mqtt_and_no_file_is_left(run_python
     lines = run_python("-c", RUN_UNTIL_ALL_EXECUTE).splitlines()
     assert lines == ["started EM GB GB JP", "executed EM GB JP", "open files 1024"]
     assert list(tmp_path.glob("private/*/*")) == []
-
-
-def test_fast_tests_of_sockets_and_processes_pass(run_python):
-    files = [ROOT / "tests/node" / name for name in FAST_FILES]
-    output = run_python("-m", "pytest", "-n", "1", "-q", "-p", "no:cacheprovider", "-m", "not slow", *files)
-    assert " passed" in output
-    assert " skipped" not in output

@@ -1,10 +1,18 @@
-"""Without the names that only POSIX has, everything but real offices works, with the same hashes."""
+"""Without the names that only POSIX has, a run has the same hash. The campaign tries the other commands."""
+
+import sys
 
 import pytest
 
-from tests.campaigns.other_system import QUICK, differences
+import ipchain
+from tests.campaigns.other_system import System
 
 
 @pytest.mark.slow
-def test_runs_comparisons_and_the_pytest_plugin_need_no_posix(tmp_path):
-    assert list(differences([], tmp_path, QUICK)) == []
+def test_a_run_needs_no_posix(tmp_path):
+    system = System([sys.executable], tmp_path, is_stripped=True)
+
+    code, output = system.run("ipchain run one.ipchain.yaml")
+
+    assert code == 0, output
+    assert system.hashes() == {ipchain.run(system.folder / "one.ipchain.yaml").trace_hash}

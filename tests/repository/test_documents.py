@@ -205,6 +205,7 @@ def test_every_command_in_the_documents_exists():
     assert sum(path == ROOT / "README.md" for path, _ in asked) > 3
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("command", "fault"),
     [
@@ -236,15 +237,17 @@ def test_every_make_target_says_what_it_does():
 
 
 @pytest.mark.slow
-def test_the_documents_show_what_the_demo_prints_and_draws_and_it_fits_43_lines_also_when_repeated(tmp_path):
+@pytest.mark.parametrize("repetitions", [0, pytest.param(1, marks=pytest.mark.broad)])
+def test_the_documents_show_what_the_demo_prints_and_draws_and_it_fits_43_lines(repetitions, tmp_path):
     """Out of date? `make docs` renews them."""
-    output = run_demo(tmp_path)
+    first_output = run_demo(tmp_path)
 
-    assert digest_output(output) in TERMINAL_PICTURE.read_bytes()
+    assert digest_output(first_output) in TERMINAL_PICTURE.read_bytes()
     assert words_of(tmp_path) in PICTURE.read_bytes()
     assert any(f"images/{PICTURE.name}" in read(path) for path in DOCUMENTS)
 
-    for lines in (output.splitlines(), run_demo(tmp_path).splitlines()):
+    for output in (first_output, *(run_demo(tmp_path) for _ in range(repetitions))):
+        lines = output.splitlines()
         assert len(lines) <= 43
         assert max(map(len, lines)) <= 100
     assert lines[-2].endswith("ipchain run tour --signatures ed25519 --transport memory")

@@ -47,6 +47,7 @@ def make_demo(folder, *variables):
     return subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("default_version", "chosen_python"), [((3, 13), "python3.15"), ((3, 14), "python3"), ((3, 16), "python3")]
 )

@@ -3,6 +3,8 @@
 import re
 from pathlib import Path
 
+import pytest
+
 from tests.support.wording.ids import OLD_IDS, find_ids
 
 ROOT = Path(__file__).parents[2]
@@ -13,6 +15,7 @@ MIGRATIONS = ("ipchain/scenario/reading/migration", "ipchain/report/migration")
 AUTHORS_ID = re.compile(r"\bid: [\w-]+")
 
 
+@pytest.mark.slow
 def test_old_ids_occur_only_in_the_vocabulary_the_migrations_and_the_certificate():
     ids_by_file = {}
     for path in (path for folder in FOLDERS for path in (ROOT / folder).rglob("*") if path.suffix in SUFFIXES):

@@ -1,8 +1,7 @@
 """The examples and figures of the README, and of the guide that continues it, show what their text says."""
 
 import re
-import subprocess
-import sys
+import runpy
 
 import pytest
 
@@ -33,6 +32,7 @@ def assert_holds(text):
     assert run(scenario, strict=True, measured=False).ok
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize("text", [SALE, ADMISSION, SUSPENSION], ids=["sale", "admission", "suspension"])
 def test_an_example_holds_without_advice(text):
     assert_holds(text)
@@ -73,13 +73,15 @@ def test_the_amendment_lowers_the_voting_power_as_stated(tmp_path):
 
 
 @pytest.mark.slow
-def test_the_program_prints_what_the_readme_shows(tmp_path):
+def test_the_program_prints_what_the_readme_shows(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
     (tmp_path / "sale.ipchain.yaml").write_text(SALE, encoding="utf-8")
     (program,) = list_blocks(README, "python")
+    (tmp_path / "program.py").write_text(program, encoding="utf-8")
 
-    process = subprocess.run([sys.executable, "-c", program], cwd=tmp_path, capture_output=True, text=True, check=True)
+    runpy.run_path("program.py")
 
-    assert [process.stdout] == list_blocks(README, "text")
+    assert [capsys.readouterr().out] == list_blocks(README, "text")
 
 
 @pytest.mark.parametrize(

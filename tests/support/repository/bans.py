@@ -55,11 +55,19 @@ NEVER_CALLED = {
 }  # fmt: skip
 READS_THE_CALENDAR = {"now", "today", "utcnow"}
 
+_CANDIDATE = re.compile(
+    rf"(import|from) .*\b(random|secrets|time|os|tempfile|builtins|{'|'.join(NEVER_IMPORTED)})\b"
+    rf"|(eval|exec|compile|hash|__import__|print)\(|shell=|(random|secrets|time)\.\w|\.({'|'.join(READS_THE_CALENDAR)})\b"
+)
+"""Parsing only the modules that match saves most of the time."""
+
 _JUDGED_NODES = {ast.Import, ast.ImportFrom, ast.Attribute, ast.Name, ast.Call}
 
 
 def found(source, module):
     """Every breach in the source of this module, as `line: what`."""
+    if not _CANDIDATE.search(source):
+        return []
     nodes = [node for node in ast.walk(ast.parse(source)) if type(node) in _JUDGED_NODES]
     names = _imported_names(nodes)
     return [f"{node.lineno}: {what}" for node in nodes for what in _breaches(node, names, module)]

@@ -2,6 +2,7 @@
 
 import ast
 import re
+from functools import cache
 
 FENCE = re.compile(r"^(```|~~~)(\w*)[^\n]*\n(.*?)^\1\s*$", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"!?\[(?:[^\[\]]|\[[^\]]*\])*\]\(([^()\s]+)(?:\s+\"[^\"]*\")?\)")
@@ -20,6 +21,7 @@ def links(text):
     return LINK.findall(prose(text))
 
 
+@cache
 def anchors(text):
     """The anchors of all headings, as the usual renderers make them: lower case, no punctuation, hyphens."""
     seen = {}
