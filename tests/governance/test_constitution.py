@@ -188,6 +188,7 @@ IMPOSSIBLE = [
 ]
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(("make", "error"), [case[1:] for case in IMPOSSIBLE], ids=[case[0] for case in IMPOSSIBLE])
 def test_a_constitution_that_cannot_be_is_refused_when_born(make, error):
     with pytest.raises(error) as told:

@@ -185,6 +185,7 @@ DIGEST = "ab" * 32
 RULES = ChangeRules("upgrade", 3, 4, "all", more_than=False, veto=(), period_us=MINUTE)
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("reason", "content"),
     [

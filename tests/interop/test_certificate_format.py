@@ -298,6 +298,7 @@ def test_a_voucher_that_does_not_count_is_not_named():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     "name", ["pbft", "release 0.2.0: raft", "voucher-wrong", "no-certificate", "outcome-not-proven"]
 )

@@ -39,6 +39,7 @@ def list_choices(raw, reader=read, **hints):
     return dict(re.fullmatch("'encoding: (.+)' gives '(.*)'", line).groups() for line in refused.value.further_lines)
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("encoding", OWNERS)
 @pytest.mark.parametrize("form", FORMS)
 def test_a_code_page_is_refused_until_it_is_named(form, encoding):
@@ -48,6 +49,7 @@ def test_a_code_page_is_refused_until_it_is_named(form, encoding):
     assert read_owners(raw, encoding=encoding) == [OWNERS[encoding]]
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be"])
 @pytest.mark.parametrize("form", FORMS)
 def test_unicode_needs_no_encoding_and_ignores_one(form, encoding):

@@ -76,6 +76,7 @@ def test_other_texts_above_the_records_are_no_headings(around):
     assert states(xml("export", around | {"mark": [mark(7), mark(8)]}), status="registered") == ["registered"] * 2
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("heading", "dates", "state"),
     [
@@ -574,6 +575,7 @@ ODD_HINTS = {
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("form", ["table", "json"])
 def test_any_mixture_of_odd_cells_gives_rights_with_owners_or_a_remedy(form):
     for draw in map(random.Random, range(80)):

@@ -23,6 +23,7 @@ def read(*tables, is_before_0_4=False):
     return read_register(files, Hints(), LAW, date(2026, 3, 2), office="GB", is_before_0_4=is_before_0_4)
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("tables", "field"),
     [

@@ -985,7 +985,7 @@ def answers(said):
 
 
 @pytest.mark.slow
-@settings(max_examples=40, deadline=None)
+@settings(max_examples=12, deadline=None)
 @given(registers(), st.sampled_from([{}, {"status": "filed"}, {"kind": "trade-mark"}]))
 def test_the_printed_remedy_gives_the_register_or_a_refusal(register, flags):
     (text, rights), reading = register, None

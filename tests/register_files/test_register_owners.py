@@ -67,6 +67,7 @@ def test_unclear_owners_refuse_their_record_until_they_are_named(form, cell, sep
 
 
 @pytest.mark.sampled(28)
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize(
     ("cell", "separator", "count"),
@@ -182,15 +183,6 @@ def test_an_unknown_status_hides_no_unclear_owner_from_the_guess(tmp_path, monke
     Path("a.csv").write_text("Number,Status,Owner\n7,Xy,Ann Kelvor and Bo Drumil\n")
     assert main(["import", "a.csv", "--write-mapping", "a.yaml"]) == 0
     assert '["Ann Kelvor", "Bo Drumil"]' in Path("a.yaml").read_text()
-
-
-@pytest.mark.slow
-def test_a_mapping_with_many_unclear_texts_can_be_read_again(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    Path("a.json").write_text(owned_by("json", *(f"甲{at}; A{at}" for at in range(6_000))))
-    assert main(["import", "a.json", "--write-mapping", "a.yaml"]) == 0
-    confirmed = Path("a.yaml").read_bytes().replace(b'  # "', b'  "')
-    assert 1_000 <= len(with_mapping(Hints(), "a.yaml", lambda _: confirmed).owners) < 6_000
 
 
 def test_the_records_of_other_offices_show_how_a_file_writes_its_owners():

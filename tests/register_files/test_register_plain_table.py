@@ -130,6 +130,7 @@ def test_the_random_rights_fill_every_field():
 
 
 @pytest.mark.sampled(16)
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(
     "column", sorted(set(plain_table.COLUMNS) - {"number", "owner", "status", "source", "refused"})
 )

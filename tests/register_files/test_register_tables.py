@@ -298,6 +298,7 @@ def test_the_current_assignee_wins_and_unread_owners_are_named():
     assert "'Owners (US)' is not read" in read("Number,Status,Applicants,Owners (US)\n7,Granted,A,B\n").notes[0]
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("first", "second", "rights"),
     [

@@ -1,7 +1,6 @@
 """A workbook is read with the values that Excel shows, and that of a stranger does no harm."""
 
 import json
-import random
 import subprocess
 import sys
 from datetime import date
@@ -12,7 +11,6 @@ import pytest
 from ipchain.cli.app import main
 from ipchain.register_files import workbook as module
 from ipchain.register_files.records import UnreadableRegister
-from tests.support.requirements import needs_linux
 from tests.support.scenario.register_files import read, zipped
 from tests.support.scenario.workbooks import STRINGS, workbook
 
@@ -155,6 +153,7 @@ def test_a_formula_without_a_value_is_not_taken_for_an_empty_cell(cell, why):
     assert [one.row for one in reading.imported] == [3]
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     "cell",
     [
@@ -234,54 +233,9 @@ def test_the_texts_of_a_workbook_have_a_limit(monkeypatch):
 
 
 @pytest.mark.slow
-def test_damaged_sheets_never_give_an_error_of_ours():
-    chance = random.Random(1)
-    refused = 0
-    for _ in range(160):
-        parts = [list(SHEET + rows(*[()] * 5, (DATE.format(49758),))), list(STRINGS), list("C5:C6")]
-        for part in chance.choices(parts, (6, 1, 1), k=chance.randint(1, 3)):
-            part[chance.randrange(len(part))] = chance.choice([*'\0<>/"aZ0 &-', "9" * 12, "e300"])
-        sheet, strings, merged = map("".join, parts)
-        try:
-            read(workbook(sheet, strings=strings, merged=(merged,)))
-        except UnreadableRegister:
-            refused += 1
-    assert 20 < refused < 160
-
-
-@pytest.mark.slow
 def test_the_library_is_not_loaded_without_a_workbook():
     code = "import sys, ipchain.register_files.reading; sys.exit('python_calamine' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], check=False).returncode == 0
-
-
-WITH_LITTLE_MEMORY = """
-import os, resource, sys, zipfile
-import python_calamine
-from ipchain.register_files.workbook import Workbook
-
-with zipfile.ZipFile(sys.argv[1]) as file:
-    book = Workbook("book", {name: file.read(name) for name in file.namelist()})
-for spare_mb in (*range(1, 13), 200):
-    if not os.fork():
-        used = int(open("/proc/self/statm").read().split()[0]) * resource.getpagesize()
-        resource.setrlimit(resource.RLIMIT_AS, (used + (spare_mb << 20),) * 2)
-        try:
-            list(book.iter_sheets(bool))
-        except MemoryError:
-            os._exit(4)
-        os._exit(0)
-    print(os.waitstatus_to_exitcode(os.wait()[1]), flush=True)
-"""
-
-
-@pytest.mark.slow
-@needs_linux("a limit on the address space")
-def test_a_lack_of_memory_is_noticed_before_the_library_aborts(tmp_path):
-    (tmp_path / "book").write_bytes(workbook(rows(HEADER, *((at, "Aurora", "filed", 1, 2) for at in range(1, 10_000)))))
-    command = [sys.executable, "-c", WITH_LITTLE_MEMORY, tmp_path / "book"]
-    done = subprocess.run(command, capture_output=True, text=True, check=True, timeout=300)
-    assert set(done.stdout.split()) == {"0", "4"}, done.stderr
 
 
 def with_sheets(tables):

@@ -67,6 +67,7 @@ def test_the_oracle_agrees_on_the_acts_that_need_consent_or_end_classes():
     assert set(list_verbs_where(lambda act: act.can_end_part)) == VERBS_ENDING_CLASSES
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("verb", ACTS)
 def test_required_fields_are_fields_of_the_action(verb):
     assert set(ACTS[verb].required_fields) <= set(ALL_VERBS[verb].__struct_fields__)

@@ -176,10 +176,11 @@ def run_stories(route, origin, offices):
 
 
 def list_groups_of_members():
-    """The cost of a run grows with the square of its offices. CI runs the first group of each route."""
+    """The cost of a run grows with the square of its offices. CI runs one office with exceptions and one without."""
+    sample = ("CN", "DE")
     for route in STORIES:
-        members = sorted(set(list_offices_with_file()) - OUTSIDE[route])
-        for index, offices in enumerate(batched(members, 5, strict=False)):
+        others = sorted(set(list_offices_with_file()) - OUTSIDE[route] - set(sample))
+        for index, offices in enumerate((sample, *batched(others, 5, strict=False))):
             yield pytest.param(route, offices, id="-".join((route, *offices)), marks=pytest.mark.broad if index else ())
 
 

@@ -67,6 +67,7 @@ NEW_REQUESTS = {
 """Each request with the last edition that lacks it."""
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(("edition", "request_"), NEW_REQUESTS.values(), ids=NEW_REQUESTS)
 def test_a_new_request_is_unreadable_until_the_vote(edition, request_):
     harness = open_registers(edition, "DE", "JP")

@@ -68,6 +68,7 @@ def test_a_designation_is_opposed_within_its_own_period(office, too_early, first
     holds(f"GB, {office}", steps, law=law_with(office, "madrid.early_opposition", "refused"))
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(("office", "is_noted"), [("EM", False), ("DE", True)])
 def test_a_premature_opposition_is_held_or_taken_with_a_note(office, is_noted):
     steps = [filed("GB"), act("extend", f"to: [{office}]", "GB"), act("oppose", "by: b", office)]

@@ -34,6 +34,7 @@ def test_a_follower_corrects_its_own_entry_of_an_equal_sale(true_buyer):
     )
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("corrected_at", ["GB", "JP"])
 @pytest.mark.parametrize("mode", OWN_REGISTERS)
 def test_a_correction_reaches_a_register_that_only_a_later_entry_of_the_sale_covers(mode, corrected_at):
@@ -109,6 +110,7 @@ _SALE_AND_BACK_AND_AGAIN = (
 )
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("corrected", ["owner: cy", "owner: cy, in_place_of: bob"])
 @pytest.mark.parametrize("is_one_recordal", [False, True])
 def test_a_follower_corrects_the_same_contract_and_not_its_last_equal_sale(corrected, is_one_recordal):
@@ -159,6 +161,7 @@ _SALE_OF_CLASS = "from: ann, to: bob, part_of: [25], contract: deal"
 _SOLD_AND_EXTENDED = (step("assign", "GB", _SALE_OF_CLASS), step("extend", "GB", "to: [CH], route: madrid", "nova/2"))
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("mode", OWN_REGISTERS)
 @pytest.mark.parametrize("recordal", [step("record", "IB"), step("assign", "IB", _SALE_OF_CLASS)])
 def test_wipo_records_a_sale_whose_division_has_been_extended_since(mode, recordal):

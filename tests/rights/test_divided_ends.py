@@ -19,7 +19,7 @@ from tests.support.wording.sentences import wording
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.sampled_in_ci(2)
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("details", ["", "by: ann", "part_of: [9, 25]"])
 def test_a_surrender_ends_all_divisions_of_its_owner_in_one_register(details, mode):
@@ -243,6 +243,7 @@ def test_a_sale_on_a_division_without_territory_is_refused_if_it_reaches_another
     )
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("offices", [("IB", "GB"), ("GB", "IB")])
 def test_a_first_designation_for_which_no_class_is_left_is_refused(mode, offices):

@@ -83,7 +83,7 @@ def test_a_new_name_at_wipo_reaches_the_only_division_with_designations(mode):
     assert [len(right.name_changes) for right in walk_family("luna", story.registers.right)] == [1, 1]
 
 
-@pytest.mark.sampled_in_ci(2)
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize(("verb", "details"), [("freeze", ""), ("seize", "by: bank"), ("record", "new_name: Anna")])
 def test_an_act_about_an_owner_reaches_its_only_live_division(mode, verb, details):

@@ -636,7 +636,7 @@ def test_every_act_has_a_story():
     assert {"record: change of name", "correct: owner"} <= set(STORIES)
 
 
-@pytest.mark.sampled(2)
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("name", STORIES)
 def test_an_act_is_done_twice_and_again_after_its_reversal(name):
     story = Story(parse_rows(STORIES[name]))

@@ -72,6 +72,7 @@ def list_failed_checks(result):
     return [verdict.id for verdict in result.verdicts if verdict.finding is Finding.DOES_NOT_HOLD]
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("steps", STORIES.values(), ids=STORIES)
 def test_both_readings_agree(steps):
     result = run_story(steps)

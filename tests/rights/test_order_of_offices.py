@@ -62,7 +62,7 @@ def check(mode, steps, debt, further_expectation=""):
     assert {verdict.finding for verdict in verdicts if verdict.id in expected_ids} == {Finding.HOLDS}
 
 
-@pytest.mark.sampled_in_ci(5)
+@pytest.mark.sampled_in_ci(11)
 @pytest.mark.parametrize("mode", MODES)
 @pytest.mark.parametrize("later_office", OFFICES)
 @pytest.mark.parametrize("first_office", OFFICES)
@@ -71,6 +71,7 @@ def test_any_office_may_be_asked_first_and_takes_payments_and_the_end(first_offi
     check(mode, steps, 1700, "  - at_end: {right: valve, licensees: []}")
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("mode", ["", "recordal: forwarded"])
 @pytest.mark.parametrize("office", ["DE", "GB"])
 def test_the_royalty_arises_at_the_one_office_that_the_holder_asks(office, mode):
@@ -92,6 +93,7 @@ def test_requests_that_the_file_writes_owe_one_royalty(mode, steps, debt):
     check(mode, steps, debt)
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("mode", ["", "registers: separate"])
 @pytest.mark.parametrize("office", ["DE", "GB"])
 def test_a_later_division_leaves_one_royalty(office, mode):

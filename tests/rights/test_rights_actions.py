@@ -78,6 +78,7 @@ EXAMPLES = (
 )
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("action", EXAMPLES, ids=lambda action: VERB_OF[type(action)])
 def test_an_action_comes_back_from_its_bytes(action):
     verb, payload = encode_action(action)
@@ -90,6 +91,7 @@ def test_every_verb_has_an_example_and_its_own_tag():
     assert tags == [*range(70, 82), 83, 350, *range(330, 339), 400, *range(420, 424), 426, 430, 431]
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("verb", VERBS)
 def test_the_bytes_of_one_verb_are_nothing_under_another(verb):
     for example in EXAMPLES:

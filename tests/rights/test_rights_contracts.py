@@ -65,6 +65,7 @@ class Story(StandaloneRegisters):
         return view.effect.has_effect, view.effect.since
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(
     ("first", "second", "share"),
     [
@@ -130,6 +131,7 @@ def test_only_a_sale_back_on_the_day_of_signing_separates_two_unnamed_sales(iden
     assert story.find_owners() == {owner: 1}
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("identity", ["contract: x", DATED])
 @pytest.mark.parametrize("scope", ["part_of: [25]", "territory: [GB, JP]", "part_of: [25], territory: [GB, JP]"])
 def test_a_sale_divides_the_right_once(scope, identity):

@@ -28,6 +28,7 @@ def holding(harness, office="EM", **changes):
     return harness
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize("mode", OppositionMode)
 @pytest.mark.parametrize("kind", [Kind.TRADE_MARK, Kind.PATENT, Kind.DESIGN])
 def test_every_state_stays_as_it_was_imported_and_only_live_rights_can_be_sold(kind, mode):

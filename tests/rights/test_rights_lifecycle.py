@@ -212,6 +212,7 @@ def test_a_row_of_a_table_is_what_the_register_does(kind, mode, row):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
 def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
     cycle = LIFE_CYCLE_TABLES[kind][mode]
@@ -231,15 +232,13 @@ def test_an_act_without_a_row_is_refused_and_changes_nothing(kind, mode):
     assert refused > 20
 
 
-@pytest.mark.sampled(4)
-@pytest.mark.parametrize(
-    "event", [e for e in Event if e not in {*DATE_DRIVEN_EVENTS, *OPENING, Event.DECLINE, Event.CORRECT, Event.RESTORE}]
-)
 @pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
-def test_nothing_but_a_correction_or_a_restoration_follows_an_end(kind, mode, event):
-    for state in LIFE_CYCLE_TABLES[kind][mode].list_states():
+def test_nothing_but_a_correction_or_a_restoration_follows_an_end(kind, mode):
+    cycle = LIFE_CYCLE_TABLES[kind][mode]
+    events = [e for e in Event if e not in {*DATE_DRIVEN_EVENTS, *OPENING, Event.DECLINE, Event.CORRECT, Event.RESTORE}]
+    for state, event in product(cycle.list_states(), events):
         if PHASE[state] is Phase.ENDED:
-            assert LIFE_CYCLE_TABLES[kind][mode].find_row(state, event) is None
+            assert cycle.find_row(state, event) is None
 
 
 OPENED = {
@@ -287,16 +286,16 @@ CATEGORY_BY_PHASES = {
 }
 
 
-@pytest.mark.sampled(64)
-@pytest.mark.parametrize(("kind", "mode", "row"), ROWS)
-def test_the_category_letter_fits_what_the_row_does(kind, mode, row):
+@pytest.mark.parametrize(("kind", "mode"), CASES, ids=lambda word: word.value)
+def test_the_category_letter_fits_what_the_row_does(kind, mode):
     """WIPO ST.27 categories by their effect: A files, B discontinues, F grants, H ceases."""
-    expected = CATEGORY_BY_PHASES.get((PHASE[row.state], PHASE[row.next_state]))
-    if expected:
-        assert row.category == expected
-    else:
-        assert row.category in set(CATEGORIES) - {"A", "B", "F", "H"}
-    assert row.source
+    for row in LIFE_CYCLE_TABLES[kind][mode].rows:
+        expected = CATEGORY_BY_PHASES.get((PHASE[row.state], PHASE[row.next_state]))
+        if expected:
+            assert row.category == expected, row
+        else:
+            assert row.category in set(CATEGORIES) - {"A", "B", "F", "H"}, row
+        assert row.source, row
 
 
 def test_every_kind_of_right_has_a_table_for_every_mode():

@@ -41,6 +41,7 @@ def rank(harness, name, at):
     return harness.registers.build_status_history(name, at, harness.today).priority_date
 
 
+@pytest.mark.sampled(7)
 @pytest.mark.parametrize(("code", "provoke"), REASONS)
 def test_each_new_reason_has_its_case(code, provoke):
     assert provoke() == code

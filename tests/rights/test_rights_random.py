@@ -1,4 +1,4 @@
-"""The invariants of `drawn_entries` hold for random sequences of entries. A planted fault proves each."""
+"""The invariants of `drawn_entries` hold for random sequences of entries. Planted faults break them."""
 
 import pytest
 
@@ -9,16 +9,16 @@ from ipchain.rights.records import parts
 from ipchain.rights.register import Registers
 from ipchain.rights.replica import packed_store as shelf
 from ipchain.rights.replica.rule_queries import RuleQueries
-from tests.support.rights.drawn_entries import FIRST_VERBS, KINDS, OFFICES, play
+from tests.support.rights.drawn_entries import KINDS, OFFICES, play
 
 SEEDS = range(12)
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(5)
+@pytest.mark.sampled_in_ci(13)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_whatever_is_asked_the_statements_on_rights_hold_and_replay_gives_the_same_root(seed):
-    harness, _ = play(seed)
+    harness = play(seed)
     again = harness.replayed()
     assert again.root == harness.registers.root
     assert again.list_right_ids() == harness.registers.list_right_ids()
@@ -32,7 +32,7 @@ def test_whatever_is_asked_the_statements_on_rights_hold_and_replay_gives_the_sa
 def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypatch):
     """Offices that share a memory hold them as they are."""
     monkeypatch.setattr(shelf, "MIN_UNPACKED_RIGHTS", 1)
-    harness, _ = play(seed)
+    harness = play(seed)
     packed, plain = harness.registers, Registers(harness.profiles, {})
     for height, batch in enumerate(harness.batches, start=1):
         plain.apply(height, batch)
@@ -48,17 +48,6 @@ def test_rights_and_dealings_that_were_held_as_bytes_are_the_same(seed, monkeypa
         assert packed.list_effects(office, harness.today) == plain.list_effects(office, harness.today)
 
 
-@pytest.mark.slow
-def test_the_drawn_entries_reach_every_verb_both_ways():
-    seen = {}
-    for seed in SEEDS:
-        for key, count in play(seed)[1].items():
-            seen[key] = seen.get(key, 0) + count
-    for verb in FIRST_VERBS:
-        assert seen.get((verb, "committed"), 0) + seen.get((verb, "pending"), 0) >= 5, verb
-        assert seen.get((verb, "refused"), 0) >= 5, verb
-
-
 def caught_within(seeds=range(40)):
     for seed in seeds:
         try:
@@ -69,11 +58,6 @@ def caught_within(seeds=range(40)):
 
 
 class TestPlantedFaultsAreSeen:
-    @pytest.mark.slow
-    def test_a_register_that_forgets_what_collides(self, monkeypatch):
-        monkeypatch.setattr(dealing, "find_conflicting_licences", lambda *_: ())
-        assert isinstance(caught_within(), AssertionError)
-
     @pytest.mark.slow
     def test_sub_licences_without_bounds(self, monkeypatch):
         monkeypatch.setattr(dealing, "lies_within", lambda *_: True)

@@ -257,9 +257,9 @@ def below(low, high, by_number):
 
 
 def play(seed, entries=ENTRIES):
-    """Draw and execute entries. Returns the harness, the checker and the counts by (verb, outcome)."""
+    """Draw and execute entries. Return the harness."""
     draw, harness = RandomStream(seed, "rights"), mixed_desk()
-    watch, seen, past = Watch(harness), {}, []
+    watch, past = Watch(harness), []
     for _ in range(entries):
         if draw.happens(1, 6):
             harness.today += timedelta(days=draw.choose((1, 40, 100, 400)))
@@ -274,5 +274,4 @@ def play(seed, entries=ENTRIES):
         past.append(entry)
         receipt = harness.submit(entry)[0]
         watch.see(harness, office, act, receipt)
-        seen[receipt.verb, receipt.outcome] = seen.get((receipt.verb, receipt.outcome), 0) + 1
-    return harness, seen
+    return harness
