@@ -20,6 +20,7 @@ def run_file(folder, text):
     return " ".join(done.out.split()), " ".join(page.split())
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("offices", ["EM, GB, JP, RU", "EM, GB, JP, RU, SG"])
 def test_an_admitted_office_is_said_to_have_joined(tmp_path, offices):
     text = f"""\
@@ -130,7 +131,8 @@ def test_a_percentile_over_time_is_not_called_the_maximum(divided_mark_page):
     assert re.search(r"commit_latency 95th percentile [\d.]+ s \(too few samples", divided_mark_page)
 
 
-@pytest.mark.parametrize("ballot", ["yes", "no"])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("ballot", ["no", "yes"])
 def test_a_vetoed_motion_gives_the_veto_as_its_reason(tmp_path, ballot):
     text = f"""\
 offices: [EM, GB, JP, US]

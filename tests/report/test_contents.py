@@ -50,28 +50,29 @@ def test_a_run_leaves_these_files_and_no_others(run_folder):
     ]
 
 
-@pytest.mark.slow
-def test_two_runs_leave_equal_bytes_in_every_file_but_one(tmp_path):
-    first = files(filed(run(scenario()), tmp_path / "one"))
-    second = files(filed(run(scenario()), tmp_path / "two"))
-    assert first.keys() == second.keys()
-    for name in first.keys() - {PROVENANCE}:
-        assert first[name] == second[name], name
+def write_in_this_process(runs):
+    return filed(run(scenario()), runs)
 
 
-@pytest.mark.slow
-def test_equal_bytes_also_come_from_a_process_with_another_hash_seed(run_folder, tmp_path):
+def write_under_another_hash_seed(runs):
     script = (
         "import sys; from pathlib import Path; from tests.support.report.results import *\n"
         "from ipchain.report.run_files import write_run_folder\n"
         "write_run_folder(result(), Path(sys.argv[1]), MAKING, keep_trace=True)"
     )
     environment = os.environ | {"PYTHONHASHSEED": "1"}
-    subprocess.run([sys.executable, "-c", script, str(tmp_path / "other")], env=environment, timeout=60, check=True)
+    subprocess.run([sys.executable, "-c", script, str(runs)], env=environment, timeout=60, check=True)
+    return runs / "story-7"
 
-    first, second = files(run_folder), files(tmp_path / "other/story-7")
+
+@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("write", [write_in_this_process, write_under_another_hash_seed])
+def test_two_runs_leave_equal_bytes_in_every_file_but_one(run_folder, tmp_path, write):
+    first, second = files(run_folder), files(write(tmp_path / "other"))
     assert first.keys() == second.keys()
-    assert {name for name in first if first[name] != second[name]} <= {PROVENANCE}
+    for name in first.keys() - {PROVENANCE}:
+        assert first[name] == second[name], name
 
 
 @pytest.mark.slow

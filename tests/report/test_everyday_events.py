@@ -109,6 +109,11 @@ RIGHT_BUT_FOR_EFFECT = {"security": Event("2029-01-10", "yes", LIVE, pledgee="Bi
 NOT_WRITABLE = ("new-address", "new-representative")
 OUTSIDE_SCOPE = ("divisional",)
 
+EVENTS_IN_CI = {
+    "validation", "annual-fee", "mark-published", "mark-partly-refused", "new-name", "mark-objection", "national-phase",
+    "design-lapsed", "madrid", "licence", "opposition-withdrawn", "correction", "non-use", "restoration", "security",
+}  # fmt: skip
+
 IN_FORCE_BY_STATE = dict.fromkeys(LIVE.split(), "yes") | dict.fromkeys((*PENDING.split(), "published"), "not-yet")
 ST96_END_TAGS = ("RecordEffectiveDate", "NotInForceDate")
 
@@ -150,7 +155,13 @@ def test_every_scenario_has_its_result():
     assert (len(RIGHT_EVERYWHERE), len(names)) == (40, 44)
 
 
-@pytest.mark.parametrize("name", RIGHT_EVERYWHERE | RIGHT_BUT_FOR_EFFECT)
+@pytest.mark.parametrize(
+    "name",
+    [
+        pytest.param(name, marks=() if name in EVENTS_IN_CI else pytest.mark.broad)
+        for name in RIGHT_EVERYWHERE | RIGHT_BUT_FOR_EFFECT
+    ],
+)
 def test_all_outputs_give_the_right_result(name, tmp_path):
     event = (RIGHT_EVERYWHERE | RIGHT_BUT_FOR_EFFECT)[name]
     result = run_event(name)

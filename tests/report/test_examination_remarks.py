@@ -23,6 +23,7 @@ def find_remarks(folder, key, steps, ask=""):
     return remarks
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("steps", "ask", "count"),
     [

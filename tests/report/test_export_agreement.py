@@ -121,6 +121,7 @@ ENDS = {
 }
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("name", ENDS)
 def test_an_ended_right_has_the_day_of_the_answer_beside_its_status_date(run_and_export, name):
     office, steps, ended, since = ENDS[name]
@@ -165,6 +166,7 @@ def test_an_import_doubts_the_record_of_an_end_only_if_the_status_is_live(tmp_pa
     assert is_doubted(ended.replace(status, b"Registered"))
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("kind", "office"),
     [
@@ -233,6 +235,7 @@ PRIORITIES = {
 }
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("name", PRIORITIES)
 def test_a_designation_has_the_priority_of_the_answer(run_and_export, name):
     steps, first_filing = PRIORITIES[name]
@@ -285,6 +288,7 @@ def test_a_sale_that_wipo_recorded_is_recorded_at_the_designated_offices(run_and
     assert list_unrecorded(exports) == []
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("offices", "steps", "unrecorded"),
     [

@@ -45,6 +45,7 @@ def load(steps, scope=JAPAN, setting=""):
     return ipchain.load_text(STORY.format(scope=scope, setting=setting) + "\n".join(lines) + "\n", "goods")
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("mode", ["one-title", "separate"])
 @pytest.mark.parametrize(("scope", "right"), [(JAPAN, "nova"), ("part_of: [25]", "nova/2")])
 def test_only_the_newest_holder_hands_a_batch_on(scope, right, mode):

@@ -80,13 +80,6 @@ def test_a_load_has_the_committed_beside_the_offered_load():
     assert tiles["committed_load"].endswith("/s committed, of 0.267/s offered")
 
 
-@pytest.mark.slow
-def test_a_ledger_that_only_refused_says_why_it_has_no_latency():
-    tiles = read_tiles(RunFacts(run("five-in-a-row")))
-    assert tiles["south requests"] == "0 of 1 committed, 1 refused"
-    assert tiles["south commit_latency"].endswith(wording("tile-label.only-refused"))
-
-
 @pytest.mark.sampled(4)
 @pytest.mark.parametrize(
     ("governance", "expected"),

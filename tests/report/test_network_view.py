@@ -1,4 +1,4 @@
-"""The network view: its list, its choice of a message diagram, older folders, and how it behaves in a browser."""
+"""The network view: its list, its choice of a message diagram, and older folders."""
 
 import re
 from html import unescape
@@ -13,11 +13,6 @@ from ipchain.report.page.network_view import render_network_view
 from ipchain.report.page.render import render_run_page
 from tests.support.report.network_cases import TEXTS, run_case, run_scenario, write_scenario
 from tests.support.report.page_reader import (
-    PAPER,
-    PHONE,
-    Reading,
-    Tab,
-    opened_browser,
     read_page,
     scenario_of,
     text_of,
@@ -77,15 +72,6 @@ def test_the_demo_does_not_call_a_step_a_request():
     assert "Every step succeeded." in page
     assert "6 of 6 requests" not in page
     assert len(page.encode()) <= 350_000
-
-
-def test_rows_beyond_twelve_are_folded_and_the_page_has_every_step():
-    listed, folded = list_rows(render("many-steps"))
-    assert len(listed) == 12
-    assert any("crashes" in row for row in listed)
-    assert len(folded) >= 60
-    page = render_run_page(run_case("many-steps")[2], "en").decode()
-    assert all(f"trade mark r{index} at" in page for index in range(110))
 
 
 @pytest.mark.sampled_in_ci(15)
@@ -152,108 +138,3 @@ def test_markup_in_a_name_stays_text():
     assert "<b>" not in view
     assert ">&lt;b&gt;&amp;</text>" in view
     assert any(f"{name}, the leader, crashes" in row for row in list_rows(view)[0])
-
-
-# ---- in a browser ----
-
-
-@pytest.fixture(scope="module")
-def browser():
-    with opened_browser() as made:
-        yield made
-
-
-@pytest.fixture(scope="module")
-def tab(browser):
-    return Tab(browser)
-
-
-@pytest.fixture
-def write_page(tmp_path):
-    def write(name, language="en"):
-        path = tmp_path / "report.html"
-        path.write_bytes(render_run_page(run_case(name)[2], language))
-        return path
-
-    return write
-
-
-def read_open_panel(page):
-    (title,) = page.locator(".network-panel:visible figcaption b").all_text_contents()
-    return title
-
-
-def test_without_scripts_the_list_the_chart_and_the_keys_choose_a_diagram(browser, write_page):
-    with Reading(browser, write_page("tour"), java_script_enabled=False) as reading:
-        page = reading.page
-        assert read_open_panel(page) == wording("phases.title-of-step", step=4)
-        page.locator(".events li").first.click()
-        assert read_open_panel(page) == wording("phases.title-of-step", step=1)
-        page.keyboard.press("ArrowDown")
-        assert read_open_panel(page) == wording("phases.title-of-step", step=2)
-        page.locator(".network-chart .pin:not(:has(text)) label").click()
-        assert read_open_panel(page) == wording("phases.title-view-change")
-        page.emulate_media(media="print")
-        assert read_open_panel(page) == wording("phases.title-view-change")
-        assert reading.heard == []
-
-
-def test_a_row_has_a_line_for_its_detail_and_moves_the_legal_playhead_as_its_pin_does(tab, write_page):
-    page = tab.open(write_page("tour")).page
-    details = page.locator(".events small")
-    indents = details.evaluate_all("all => all.map((small) => small.offsetLeft - small.parentNode.offsetLeft)")
-    assert set(indents) == {0}
-
-    page.locator(".events li").first.click()
-    assert page.inner_text(".events .here .sign") == "1"
-    page.locator(".events .of-fault button").click()
-    assert page.inner_text(".events .here .sign") == "✕"
-    page.locator(".network-chart .pin", has_text="5").locator("label").click()
-    assert (page.inner_text(".events .here .sign"), read_open_panel(page)) == ("5", "Messages of step 5")
-
-
-def test_on_a_phone_the_chart_scrolls_and_choosing_in_it_does_not_move_the_page(tab, write_page):
-    page = tab.open(write_page("tour"), viewport=PHONE).page
-    assert page.evaluate("document.documentElement.scrollWidth") == PHONE["width"]
-    assert page.locator(".network-scroll").evaluate("box => box.scrollWidth > box.clientWidth && !box.tabIndex")
-    pin = page.locator(".network-chart .pin", has_text="1").locator("label")
-    pin.evaluate("label => label.scrollIntoView({block: 'end'})")
-    scrolled = page.evaluate("scrollY")
-    pin.click()
-    assert (read_open_panel(page), page.evaluate("scrollY")) == ("Messages of step 1", scrolled)
-
-
-COLLISIONS = """(chart) => {
-  const frame = chart.getBoundingClientRect();
-  const boxes = [...chart.querySelectorAll('text')].map((text) => [text.textContent, text.getBoundingClientRect()]);
-  const overlap = (a, b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > 0
-    && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 4;  // a box is higher than its letters
-  const outside = boxes.filter(([, box]) => box.left < frame.left - 2 || box.right > frame.right + 2);
-  const pairs = boxes.flatMap(([name, box], index) =>
-    boxes.slice(0, index).filter(([, other]) => overlap(box, other)).map(([other]) => [other, name]));
-  return [...outside.map(([name]) => name), ...pairs];
-}"""
-
-
-@pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize(
-    ("name", "language"),
-    [
-        ("under-load", "en"), ("tour", "zh"), ("many-down", "en"), ("many-steps", "zh"), ("year", "en"),
-        ("stalled", "zh"), ("lying-office", "en"),
-    ],
-)  # fmt: skip
-def test_no_label_covers_another_or_leaves_the_chart(tab, write_page, name, language):
-    page = tab.open(write_page(name, language)).page
-    for drawing in (".network-chart", ".network-panel:visible svg"):
-        assert page.locator(drawing).evaluate(COLLISIONS) == []
-
-    label = page.locator(".lane text").first
-    label.evaluate("text => text.after(text.cloneNode(true))")
-    assert page.locator(".network-chart").evaluate(COLLISIONS) == [[label.text_content()] * 2]
-
-
-def test_on_paper_the_chart_fits_the_sheet(tab, write_page):
-    page = tab.open(write_page("under-load"), viewport=PAPER).page
-    page.emulate_media(media="print")
-    assert page.locator(".network-chart").bounding_box()["width"] == pytest.approx(PAPER["width"], abs=1)

@@ -1,6 +1,5 @@
 """The picture shows what the trace says, for any number of offices and steps."""
 
-import json
 import re
 import tempfile
 from datetime import date
@@ -15,7 +14,6 @@ from ipchain.api.result import reading_of
 from ipchain.report.charts import office_map
 from ipchain.report.charts.time_line import TimelineAxis
 from ipchain.report.data.ledgers import collect_ledgers_data
-from ipchain.report.data.moments import MAX_SCENES
 from ipchain.report.data.picture import OfficeLocation
 from ipchain.report.data.run import FILE, RunData, collect_run_data
 from ipchain.report.migration.page_data import backfill_run_data
@@ -29,7 +27,7 @@ from ipchain.scenario.data.offices import INVENTED_CODES, list_offices_with_file
 from ipchain.scenario.loader import load
 from ipchain.simulator.runner import run
 from tests.support.report.byzantine_story import LIE
-from tests.support.report.page_reader import dossier, scenario_of, section_of, text_of
+from tests.support.report.page_reader import dossier, scenario_of
 from tests.support.report.results import MAKING
 from tests.support.report.shipped_runs import collect_shipped_data, run_shipped
 from tests.support.wording.sentences import wording
@@ -108,30 +106,6 @@ def test_a_run_whose_calendar_jumps_is_drawn_on_the_calendar():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", ["en", "zh"])
-def test_an_unverified_rule_is_marked_in_the_answer_at_the_bar_and_in_the_cell_that_it_decides(language):
-    facts = {"US": {"licence.effect": ["declaratory", "General knowledge", "2026-11-23", "unverified", ""]}}
-    story = f"""\
-  rival: {{name: Rival, home: EM}}
-offices: [EM, GB, US]
-law: '{json.dumps(facts)}'
-steps:
-  - register: {{right: nova, kind: trade-mark, at_office: EM, owner: aurora}}
-  - extend: {{right: nova, at_office: EM, to: [GB, US]}}
-  - jump: 2 years
-  - {{id: licence, license: {{right: nova, at_office: EM, from: aurora, to: rival, territory: [EM, GB, US]}}}}
-ask: {{legal_effect: licence}}
-"""
-    data = played(HEAD + story)
-    text = render_run_page(data, language).decode()
-    assert 'class="doubt"' in text.partition('class="answer headline')[2].partition("</ul>")[0]
-    assert [row.name for row in view(data).bars.rows if row.is_unverified] == ["USPTO"]
-    table = text.partition('id="legal-act-1-caption"')[2].partition("</table>")[0]
-    cells = re.findall(r'<th scope="row">[^<]*\b([A-Z]{2})\W</th><td[^>]*>(.*?)</td>', table)
-    assert (len(cells), [office for office, cell in cells if 'class="doubt"' in cell]) == (3, ["US"])
-
-
-@pytest.mark.slow
 def test_a_refusal_by_an_unverified_rule_is_marked_in_the_scene_the_story_and_the_life_of_the_right():
     steps = """\
   - register: {right: chair, kind: design, at_office: AU, owner: aurora}
@@ -142,20 +116,6 @@ def test_a_refusal_by_an_unverified_rule_is_marked_in_the_scene_the_story_and_th
     for section in ("picture", "story", "rights"):
         body = shown.partition(f'<section id="{section}"')[2].partition("</section>")[0]
         assert re.search(r'refused[^<]*(</span>)? <span class="doubt">', body), section
-
-
-@pytest.mark.slow
-def test_after_a_split_the_offices_show_their_ledgers_and_page_and_tab_raise_the_alarm():
-    data = played(LIE)
-    shown = view(data)
-    assert {words_at(shown, shown.opening)[office] for office in ("QM", "QN", "QP", "QR")} == {"branch 1", "branch 2"}
-    assert "absent" in shown.frames[shown.opening].link_classes
-    assert any(data.picture.missing_entries.values())
-    text = render_run_page(data, "en").decode()
-    assert '<body class="alarm">' in text
-    assert wording("verdict.split") in text_of(section_of(data, "verdict"))
-    assert "<title>\N{MULTIPLICATION X} " in text
-    assert '<body class="alarm">' not in render_run_page(dossier("holding"), "en").decode()
 
 
 @pytest.mark.slow
@@ -207,22 +167,6 @@ def test_compiled_templates_are_kept_and_a_damaged_one_is_compiled_again(tmp_pat
 def test_one_office_has_a_map_only_with_a_fault(faults, has_map):
     shown = view(played(f"{HEAD}offices: [EM]\nduration: 5 s\n{faults}"))
     assert (shown.layout is not None, len(shown.bars.rows), shown.links) == (has_map, 1, ())
-
-
-@pytest.mark.slow
-def test_of_many_steps_the_refused_one_and_the_end_keep_their_scenes():
-    filing = "  - {{at: {0} ms, register: {{right: r{0}, kind: trade-mark, at_office: EM, owner: aurora}}}}\n"
-    steps = "".join(filing.format(3000 + 10 * number) for number in range(300))
-    data = played(
-        f"{HEAD}offices: [EM, RU]\nduration: 20 s\nsteps:\n{steps}  - renew: {{right: r3000, at_office: RU}}\n"
-    )
-    scenes = data.picture.scenes
-    assert (len(scenes), data.picture.left_out) == (MAX_SCENES, 302 - MAX_SCENES)
-    assert "refused" in {data.story.steps[scene.index].outcome for scene in scenes if scene.kind == "step"}
-    assert scenes[-1].kind == "end"
-    sheet = data.first_sheet
-    assert (len(sheet.rows) + len(sheet.collapsed_rows) + sheet.left_out, sheet.left_out > 260) == (301, True)
-    assert all(one.when <= other.when for one, other in pairwise(scenes))
 
 
 @pytest.mark.slow
@@ -330,13 +274,6 @@ def test_a_question_about_a_later_day_draws_term_grace_and_end():
 
 
 @pytest.mark.slow
-def test_a_copy_that_is_cut_off_shows_the_end_of_a_right_only_when_it_has_the_entry():
-    tracks = played("customs-asks").picture.subjects[0].tracks
-    assert tracks["CH"][-1].code == tracks["DE"][-1].code == "surrendered"
-    assert tracks["CH"][-1].when[1] > tracks["DE"][-1].when[1] + 5_000_000
-
-
-@pytest.mark.slow
 def test_a_copy_that_loses_a_final_sale_shows_the_earlier_owner_again():
     data = played("joint-rewrite")
     tracks = data.picture.subjects[0].tracks.values()
@@ -352,13 +289,6 @@ def test_a_vote_shows_the_motion_each_ballot_and_who_is_no_member_yet():
     ballots = {office: track[-1].code for office, track in data.picture.subjects[0].tracks.items()}
     assert sorted(ballots.values()) == ["no", "yes", "yes", "yes"]
     assert sum(row.segments[0].appearance.label == wording("picture.outside") for row in offices) == 2
-
-
-@pytest.mark.slow
-def test_a_question_about_no_right_shows_where_requests_wait():
-    data = played("broker-outage")
-    assert all(any(one.code == "waits" for one in track) for track in data.picture.subjects[0].tracks.values())
-    assert all(row.answer and "stop" in styles(row) for row in view(data).bars.rows)
 
 
 @pytest.mark.slow

@@ -132,6 +132,7 @@ def test_another_trace_of_changed_code_is_no_fault(tmp_path, monkeypatch):
     assert summary_of(filed(result(), tmp_path).folder)["differs"]["what"] == ["code"]
 
 
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize("name", ["../../escape", "/etc/passwd", "C:\\x", "CON", "a" * 300, "注册", "x\0y", "\x1b[2J"])
 def test_no_name_leads_out_of_the_folder_of_runs(tmp_path, name):
     runs = tmp_path / "runs"

@@ -82,6 +82,7 @@ def test_the_figures_of_interoperability_are_taken_as_they_are(result):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_the_page_has_every_indicator_once_in_every_language(language):
     dossier = collect_shipped_data("cable-cut")

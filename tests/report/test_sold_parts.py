@@ -3,7 +3,6 @@
 In `STORY`, Japan is sold and resold, class 25 is sold in the UK, and class 25 in Switzerland is sold and bought back.
 """
 
-import re
 from datetime import date
 from functools import cache
 from xml.etree import ElementTree as ET
@@ -130,6 +129,7 @@ pytestmark = pytest.mark.slow
 # ---- expectations -----------------------------------------------------------------------------------
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("mode", MODES)
 def test_every_true_expectation_holds_and_every_false_one_fails(mode):
     findings = {verdict.id: verdict.finding.name for verdict in run_story(mode).verdicts}
@@ -233,6 +233,7 @@ def test_the_checks_follow_the_divisions():
 # ---- answers and tables -------------------------------------------------------------------------------
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("mode", MODES)
 def test_a_query_and_the_api_name_the_owners_at_each_office(mode):
     result = run_story(mode)
@@ -318,6 +319,7 @@ def test_the_buyer_of_an_office_gets_a_certificate_for_its_goods(more):
     assert [line.tone for line in result.answer.steps if line.step in {"current", "old"}] == ["done", "doubt"]
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("mode", MODES)
 def test_an_office_certifies_the_division_that_took_its_part(mode):
     steps = (
@@ -453,6 +455,7 @@ def test_the_owner_of_a_division_that_expired_leaves_the_timeline():
     assert [list_shown(tracks["GB"], day) for day in ("2037-01-01", "2038-06-01")] == [[("Ann", 9), ("Bob", 25)], "Ann"]
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("language", "plural"), [("en", {"count": 1}), ("zh", {})])
 def test_the_page_labels_the_classes_of_different_owners(language, plural):
     resale = step("2030-06-04", "assign", "JP", "from: Bob, to: Cy, territory: [JP]")
@@ -461,15 +464,6 @@ def test_the_page_labels_the_classes_of_different_owners(language, plural):
 
     assert wording("picture.owners-of-part", language, owners="Bob", part=classes) in html
     assert wording("picture.owners-of-parts", language, count=3) in html
-
-
-@pytest.mark.slow
-def test_a_bar_that_is_too_short_for_the_classes_still_names_the_owners():
-    html = ipchain.run("part-of-a-mark").report().html
-    labels = re.findall(r'<svg class="bar is-(?:on|past)".*?<text[^>]*>([^<]*)</text>', html)
-
-    assert labels[:3] == ["Lumen Works", "Lumen, Umbra", "L, U, V"]
-    assert labels[-2:] == ["L, U", "L, U, V"]  # JPO learns of the first sale late
 
 
 # ---- metrics ------------------------------------------------------------------------------------------

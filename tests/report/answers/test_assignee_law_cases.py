@@ -29,6 +29,7 @@ def run_and_check(office, right, *steps, **settings):
     return facts
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(
     ("office", "right", "without_notice", "with_notice"),
     [

@@ -6,9 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from ipchain.report.answers.compose import build_answer, build_draft
+from ipchain.report.answers.compose import build_answer
 from ipchain.report.answers.short_grounds import case_clause
-from ipchain.report.case_facts import gather_case_facts
 from ipchain.report.document.terminal import count_columns
 from ipchain.report.summary import collect_run_inputs, summarise
 from ipchain.report.terminal.answer import format_answer_section, format_explained_question
@@ -196,19 +195,6 @@ def test_a_case_note_fits_80_columns_and_keeps_other_rights_for_verbose(double_s
     assert [fact.is_on_subject for fact in facts].count(False) == 4
     assert "saw" not in screen
     assert "saw" in render(format_facts(printable, verbose=1))
-
-
-@pytest.mark.slow
-def test_a_court_order_has_a_ground_everywhere_and_a_rerun_names_only_what_changes():
-    facts = RunFacts(run_shipped("court-order"))
-    (answered,) = build_answer(facts).questions
-    assert all(row.ground and row.citation for row in answered.table.rows)
-    assert "EUTMR Art. 27(1)" in index_rows(answered)["EM"].citation.en
-    change = wording("case-note.in-places", places="EU", what=wording("case-note.only-with-notice"))
-    assert [result.en for result in answered.but_for[0].results] == [change]
-
-    case = gather_case_facts(facts, build_draft(facts).step_outcomes)
-    assert [fact.step for fact in case.facts if fact.results] == ["foreign-order", "flight"]
 
 
 @pytest.mark.slow

@@ -218,6 +218,7 @@ CERTIFIED_STORIES = {
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("name", CERTIFIED_STORIES)
 def test_a_certificate_is_genuine_after_a_request_about_a_contract(name):
     facts = run_text(CERTIFIED_STORIES[name])

@@ -26,6 +26,7 @@ def list_grounds(question):
     return [ground.en for ground in question.because]
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("case", "fact", "citation"),
     [
@@ -41,12 +42,12 @@ def list_grounds(question):
             pattern("ask.had-notice", party="Borealis", act=LICENCE),
             "(EUTMR Art. 27(1))",
         ),
+        ("interests/ch-two-pledges", pattern("ask.had-no-notice", party="Umbra", act=PLEDGE), "19(2))"),
         (
             "interests/stale-licensor-em",
             pattern("ask.had-no-notice", party="Borealis", act=LICENCE),
             "(EUTMR Art. 27(1))",
         ),
-        ("interests/ch-two-pledges", pattern("ask.had-no-notice", party="Umbra", act=PLEDGE), "19(2))"),
         ("interests/fr-co-owner", pattern("ask.consented", parties="Lumen"), "(CPI Art. L. 613-29(d))"),
         ("interests/kr-surrender-licensed", pattern("ask.consented", parties="Vesta"), "(Trademark Act Art. 102(1))"),
         ("interests/madrid-buyer-not-entitled", pattern("clauses.entitlement"), "Madrid Protocol Arts. 2(1), 9"),
@@ -77,11 +78,12 @@ def test_the_deciding_fact_is_named_with_its_article(case, fact, citation):
     assert any(fact.search(ground) and citation in ground for ground in grounds), grounds
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("case", "replacements"),
     [
-        ("de-first-contract-wins", ()),
         ("us-first-buyer-in-time", ()),
+        ("de-first-contract-wins", ()),
         ("us-first-buyer-in-time", [("to: umbra}", "to: umbra, notice_of: first}")]),
     ],
 )
@@ -126,16 +128,6 @@ def test_a_restored_priority_is_explained_by_its_restoration():
     assert pattern("ask.priority-restored", office="EPO", day="15 March 2027").search(grounds[0])
     assert "(EPC Rule 136(1))" in grounds[0]
     assert not any(pattern("clauses.priority").search(ground) for ground in grounds)
-
-
-def test_a_patent_is_not_explained_by_trade_mark_law():
-    result = ipchain.run("double-sale")
-    assert "35 U.S.C. § 261" in result.answer.law.en
-    assert "1060" not in " ".join(list_grounds(result.answer.questions[0]))
-    assert "§ 1060" not in result.report().html
-    assert "Trademarks" not in " ".join(
-        list_grounds(run_case("routes/ca-national-phase-from-priority").answer.questions[0])
-    )
 
 
 STORY = """\

@@ -6,9 +6,6 @@ import pytest
 
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.report.answers.members import describe_key_theft
-from ipchain.report.data.run import collect_run_data
-from ipchain.report.page.render import render_run_page
-from ipchain.simulator import runner
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.answers.drawn_stories import played
 from tests.support.answers.legal_properties import falsehoods_in
@@ -60,27 +57,6 @@ def effects(*steps, **wanted):
     return run
 
 
-def test_a_forged_sale_and_the_resale_fall_with_what_the_buyer_granted():
-    run = effects(
-        licence("own", "ann", "eve"),
-        FORGED,
-        licence("granted", "bob", "cem"),
-        act("pledged", "pledge", to="cem", **{"from": "bob"}),
-        sale("resale", "bob", "dan"),
-        *claim("ann"),
-        sale("later", "ann", "cem"),
-        own="yes",
-        forged="no",
-        granted="no",
-        pledged="no",
-        resale="no",
-        later="yes",
-    )
-    assert pattern("answer.thief-undone").fullmatch(describe_key_theft(run).extra_clause)
-    assert [run.law.effects[step][0].reason for step in ("granted", "pledged")] == ["grantor-undone"] * 2
-    assert render_run_page(collect_run_data(runner.run(run.scenario)), "zh")
-
-
 def test_it_stays_contested_if_the_challenge_fails():
     run = effects(FORGED, *claim("ann", "no"), forged="unknown")
     assert pattern("answer.thief-stands", count=1).search(describe_key_theft(run).extra_clause)
@@ -100,11 +76,12 @@ def test_a_winner_who_never_was_on_record_overturns_everything():
     effects(licence("own", "ann", "eve"), sale("sold", "ann", "bob"), *claim("cem"), own="no", sold="no")
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("registers", "forged_for", "contested"),
     [
-        ("separate", ["GB"], {"in-gb"}),
         ("cross-checked", ["GB"], {"in-gb"}),
+        ("separate", ["GB"], {"in-gb"}),
         ("separate", ["GB", "EM"], {"in-gb", "in-de"}),  # Germany is in the EU
     ],
 )

@@ -81,6 +81,7 @@ def test_what_the_copies_differ_on_is_not_known(result, question):
     assert pattern("ask.copies-differ-on").search(str(answer))
 
 
+@pytest.mark.sampled_in_ci(3)
 def test_what_the_copies_agree_on_is_answered(result):
     assert result.ask("status", "licensed").value["QO"]["is"] == "not-yet"
     assert result.ask("licensees", "untouched").value == {"untouched": []}
@@ -104,6 +105,7 @@ def test_python_names_the_buyer_of_a_class_in_one_copy(result):
     assert "Bob (class 9) and Ann (class 25) at QO" in result.right("split").owners
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("filings_at_qp", [1, 10])
 def test_an_earlier_day_of_the_fork_has_the_same_owners_as_its_end(filings_at_qp):
     story = write_story(filings_at_qp, "  - {at: 22 s, jump: 1 year}\n" + ONE_LEDGER)
@@ -153,6 +155,7 @@ def test_python_gives_no_status_or_licensee_from_one_copy(result):
     assert result.right("licensed").licensees == ("Carl at QO",)
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("filings_at_qp", [1, 3])
 def test_a_sale_in_a_second_register_of_one_copy_is_contested(filings_at_qp):
     text = """\

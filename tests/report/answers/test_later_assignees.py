@@ -38,6 +38,7 @@ def test_each_country_says_whether_the_licence_binds_the_assignee():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("steps", "office", "fragments"),
     [

@@ -75,6 +75,7 @@ def test_the_language_files_have_no_question_without_a_fact():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("steps", "question", "paths_by_round"),
     [

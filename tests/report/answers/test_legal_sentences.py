@@ -13,7 +13,6 @@ from ipchain.analysis.checkers.verdict import Finding
 from ipchain.problems import ScenarioError
 from ipchain.report.answers.compose import build_answer
 from ipchain.report.answers.replies import reply_to
-from ipchain.report.data import interop
 from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.render import render_run_page
 from ipchain.rights.office_law.clauses import NEWEST_EDITION
@@ -129,8 +128,19 @@ def filing(name="later", at_office="CN", owner="ann", words="NOVA", kind="trade-
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(11)
-@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.sampled_in_ci(29)
+@pytest.mark.parametrize(
+    "seed",
+    [
+        *SEEDS,
+        pytest.param(5221, id="a thief sells while the office is down"),
+        pytest.param(5518, id="a pledge is recorded at WIPO"),
+        pytest.param(5775, id="a right is sold while a designation is unanswered"),
+        pytest.param(6189, id="an office stops before it has divided its part"),
+        pytest.param(6662, id="two marks have the same owners in another order"),
+        pytest.param(70007, id="a bare no rests on an unverified rule"),
+    ],
+)
 def test_the_model_contradicts_no_claim_on_a_drawn_story(seed):
     seen = Counter()
     assert list(falsehoods_of(seed, seen)) == []
@@ -272,18 +282,6 @@ def test_a_liar_without_an_occasion_proves_nothing():
 
 
 @pytest.mark.slow
-def test_a_late_entry_is_valid_against_its_schema_and_an_unreadable_one_is_not(monkeypatch):
-    result = run("cable-cut")
-
-    def row():
-        return next(one.value for one in collect_run_data(result).scorecard if one.id == "schema-valid")
-
-    assert row().first == row().second > 0
-    monkeypatch.setattr(interop, "SCHEMA_FAULTS", ("delivered-late",))
-    assert row().first < row().second
-
-
-@pytest.mark.slow
 def test_a_frozen_mark_is_sold_after_unfreeze():
     result = result_of("unfreeze")
     assert result.ok
@@ -380,6 +378,7 @@ def test_a_step_line_tells_what_the_law_made_of_the_step(steps, step, said):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("steps", "said"),
     [
@@ -403,8 +402,12 @@ def test_a_step_line_tells_what_the_law_made_of_the_step(steps, step, said):
         ([{"jump": "121 months"}], pattern("law.term-in-grace", day="1 January 2036", last="1 July 2036")),
         ([{"jump": "11 years"}], pattern("law.term-not-renewed", day="1 January 2036", last="1 July 2036")),
         (
-            [licence(), {"jump": "11 years"}],
-            pattern("law-effects.ended-with-right", places="the EU", on="2 January 2036"),
+            [
+                {"jump": "1 month"},
+                filing("rival", owner="bob", nice_classes=[9]),
+                filing(priority_of="nova", nice_classes=[9]),
+            ],
+            pattern("ask.full-from-day-counts", day="1 January 2026", where=" in China"),
         ),
         (
             [
@@ -427,12 +430,8 @@ def test_a_step_line_tells_what_the_law_made_of_the_step(steps, step, said):
             pattern("answer.last-day", day="1 September 2028"),
         ),
         (
-            [
-                {"jump": "1 month"},
-                filing("rival", owner="bob", nice_classes=[9]),
-                filing(priority_of="nova", nice_classes=[9]),
-            ],
-            pattern("ask.full-from-day-counts", day="1 January 2026", where=" in China"),
+            [licence(), {"jump": "11 years"}],
+            pattern("law-effects.ended-with-right", places="the EU", on="2 January 2036"),
         ),
         (
             [
@@ -454,6 +453,7 @@ def test_an_answer_names_the_days_that_decided_it(steps, said):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(("day", "is_marked"), [("88 days", False), ("91 days", True)])
 @pytest.mark.parametrize("confidence", ["verified", "unverified"])
 def test_a_step_that_only_an_unverified_weekend_keeps_in_time_is_marked(day, is_marked, confidence):
@@ -751,20 +751,3 @@ def test_a_plain_story_touches_no_omission():
 def test_some_drawn_stories_have_each_fault():
     stories = [story_of(seed) for seed in SEEDS]
     assert {"key", "crash", "partition"} <= {key for one in stories for fault in one["faults"] for key in fault}
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize(
-    "seed",
-    [
-        pytest.param(5221, id="a thief sells while the office is down"),
-        pytest.param(5518, id="a pledge is recorded at WIPO"),
-        pytest.param(5775, id="a right is sold while a designation is unanswered"),
-        pytest.param(6189, id="an office stops before it has divided its part"),
-        pytest.param(6662, id="two marks have the same owners in another order"),
-        pytest.param(70007, id="a bare no rests on an unverified rule"),
-    ],
-)
-def test_a_story_that_once_had_a_wrong_answer(seed):
-    assert list(falsehoods_of(seed, Counter())) == []

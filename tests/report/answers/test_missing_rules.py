@@ -51,6 +51,7 @@ REVOKED_TWIN = [
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("offices", "steps", "day", "reason"),
     [

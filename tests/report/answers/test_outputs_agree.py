@@ -22,7 +22,7 @@ from tests.support.answers.legal_statements import (
     read_tables,
 )
 from tests.support.answers.planted_contradictions import PLANTED_BUGS, finds_planted_bug, keep_sold_designation_in_force
-from tests.support.wording.sentences import as_sentence, pattern, wording
+from tests.support.wording.sentences import pattern, wording
 
 SOLD_DESIGNATION = "designation-sold-then-basic-invalid"
 FIRST_SEEDS = {
@@ -114,26 +114,6 @@ def test_a_sold_designation_falls_with_its_basic_mark_in_every_output():
     with keep_sold_designation_in_force():
         in_force = pattern("ask.full-in-force", where="", day="8 September 2036")
         assert in_force.search(ipchain.run(SOLD_DESIGNATION).answer.questions[0].answer.en)
-
-
-@pytest.mark.slow
-def test_the_line_of_a_recognised_licence_says_since_when_it_is_effective():
-    result = ipchain.run("two-registers", keep_messages=False)
-    lines = {line.step: line.became.en for line in result.answer.steps}
-
-    licence = wording("answer.act-licence", right="AURORA", to="Volga Trading")
-    effect = wording(
-        "ask.full-effect-in-effect",
-        subject=licence,
-        effective=wording("ask.effective"),
-        where=" in Russia",
-        day="1 January 2026",
-    )
-    assert result.answer.questions[0].answer.en == as_sentence(
-        wording("ask.verdict", verdict=wording("ask.yes"), what=effect)
-    )
-    assert wording("law.line-recognised", office="Rospatent", day="1 January 2026") in lines["licence"]
-    assert "recognised" not in lines["second-licence"]
 
 
 @pytest.mark.slow

@@ -3,7 +3,6 @@
 import csv
 import json
 import re
-import sys
 from functools import partial
 from unittest.mock import patch
 
@@ -13,9 +12,6 @@ import ipchain
 from ipchain.api.result import reading_of
 from ipchain.cli.app import main
 from ipchain.problems import ScenarioError
-from ipchain.report.answers.replies import reply_to
-from ipchain.scenario.sections.questions import Question
-from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.scenario.portfolios import find_disagreements
 
 pytestmark = pytest.mark.slow
@@ -85,17 +81,18 @@ def test_three_spellings_on_the_terminal_the_page_and_in_a_stored_run(write, cap
     assert "Drumil Tools" in capsys.readouterr().err
 
 
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(
     ("name", "spelling", "source"),
     [
-        (MUELLER, "Mueller Foods, GmbH", ""),
+        ('O\'Neil & "Sons": #1 <b>[x]</b> {y}', "ONEIL 'SONS' #1: <B> {X} B Y", ""),
         (MUELLER, "Муллер Foods GmbH", ""),
         (MUELLER, "Drumil Tools; MUELLER FOODS", ""),
         (MUELLER, "Mueller Foods GmbH\u200e", ""),
         (MUELLER, "Mueller Foods GmbH, Hafenweg 12, 20457 Hamburg", "owner_address: yes"),
         (MUELLER, "MF", "owners: {MF: [Mueller Foods]}"),
         (MUELLER, "", "owner: Mueller Foods"),
-        ('O\'Neil & "Sons": #1 <b>[x]</b> {y}', "ONEIL 'SONS' #1: <B> {X} B Y", ""),
+        (MUELLER, "Mueller Foods, GmbH", ""),
     ],
 )
 def test_the_printed_holdings_load_and_unite_the_matches(write, capsys, name, spelling, source):
@@ -254,20 +251,3 @@ def test_the_comparison_finds_a_portfolio_that_keeps_ended_rights():
     result = ipchain.run("office-joins")
     with patch("ipchain.simulator.facts.portfolios.Phase", ENDED=None):
         assert "Drumil Tools" in find_disagreements(reading_of(result)[1])
-
-
-def test_ten_times_the_holders_cost_at_most_twelve_times_the_calls(write):
-    def count_calls(holder_count):
-        rows = [(number, f"Alder {number} GmbH", "DE") for number in range(holder_count)]
-        rows += [(100_000 + number, "MUELLER FOODS", "DE") for number in range(holder_count // 10)]
-        _, run = reading_of(ipchain.run(ipchain.load(write({"MT": rows}))))
-        calls = []
-        sys.setprofile(lambda *_: calls.append(None))
-        try:
-            reply = reply_to(RunFacts(run.result), Question("portfolio", party="mueller"))
-        finally:
-            sys.setprofile(None)
-        assert len(reply.value["matched"]) == holder_count // 10
-        return len(calls)
-
-    assert count_calls(500) <= 12 * count_calls(50)

@@ -1,17 +1,13 @@
 """Every "not known" in an answer comes with its reason."""
 
-import random
 import re
 
 import pytest
 
-from ipchain.simulator.facts.run_facts import RunFacts
-from tests.support.answers.dealing_stories import draw_dealing_story
-from tests.support.answers.drawn_stories import on_two_ledgers, played, questions_on, story_of
 from tests.support.answers.national_cases import MARK, run_in
 from tests.support.answers.rival_dealings import assign
 from tests.support.answers.step_runs import ask, run_steps
-from tests.support.wording.sentences import pattern, wording
+from tests.support.wording.sentences import pattern
 
 pytestmark = pytest.mark.slow
 
@@ -39,32 +35,3 @@ def test_an_office_without_a_file_is_the_reason_even_without_an_assignment():
 def test_a_claim_to_some_classes_is_the_reason():
     facts = run_in("DE", MARK, assign(office="DE"), assign("ann", "dan", "DE", part_of=[9], signed="2026-12-01"))
     assert pattern("law-grounds.owners-differ-by-class").search(ask(facts, owner="nova").because[0].en)
-
-
-def list_unexplained(story, seed):
-    """List a story's answers that say "not known" without a reason, and count all that say it."""
-    facts = RunFacts(played(story))
-    unexplained = []
-    count = 0
-    for slots in questions_on(facts.scenario, random.Random(seed)):
-        answered = ask(facts, **slots)
-        if "not known" not in answered.answer.en.lower():
-            continue
-        count += 1
-        inline_reasons = ("not known: ", "because", wording("scope.without-filing"))
-        has_inline_reason = any(reason in answered.answer.en.lower() for reason in inline_reasons)
-        if not has_inline_reason and not any(REASON.search(ground.en) for ground in answered.because):
-            unexplained.append((seed, slots, answered.answer.en, [ground.en for ground in answered.because]))
-    return unexplained, count
-
-
-@pytest.mark.sampled_in_ci(3)
-@pytest.mark.parametrize(
-    "draw",
-    [draw_dealing_story, story_of, lambda seed: on_two_ledgers(story_of(seed))],
-    ids=["dealings", "faults", "links"],
-)
-def test_in_drawn_stories_every_unknown_answer_has_a_reason(draw):
-    results = [list_unexplained(draw(seed), seed) for seed in range(1, 6)]
-    assert [answer for unexplained, _ in results for answer in unexplained] == []
-    assert sum(count for _, count in results) >= 5

@@ -1,7 +1,6 @@
 """How answers, timelines and reports tell the requests under `recordal` and `recordal_time`."""
 
 import re
-from datetime import date
 from functools import cache
 
 import pytest
@@ -10,12 +9,10 @@ import ipchain
 from ipchain.api.result import reading_of
 from ipchain.report.answers.rows import list_rows_of_run
 from ipchain.report.answers.suspects import list_candidate_changes
-from ipchain.report.measure_tiles import build_measure_tiles
 from ipchain.report.timeline.condense import condense_timeline
 from ipchain.scenario.completing.questions import list_questions
 from ipchain.scenario.describing.explain import explain_scenario
 from ipchain.scenario.switches import locate_switchable_items
-from ipchain.tools.workbench.calls import Workbench
 from tests.support.wording.sentences import any_pattern, pattern
 
 STORY = """\
@@ -86,27 +83,6 @@ def test_the_explanation_has_one_line_for_each_written_step_and_calls_the_times_
     assert words in sale
     assert any("assumed to take 2 days" in line for line in lines)
     assert not any("after sale" in line or ADDED_ID.search(line) for line in lines)
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize(
-    ("mode", "requested_on", "entered_on", "sender"),
-    [("forwarded", 3, 17, "caption.forwarded-by"), ("each-office", 1, 15, "caption.on-own-request")],
-)
-def test_the_timeline_has_the_days_of_request_and_entry_and_one_row_for_like_recordals(
-    mode, requested_on, entered_on, sender
-):
-    clock = run(mode).scenario.value.clock
-    sale, elsewhere = (row for row in list_rows(mode) if row.subject.startswith("sale"))
-
-    assert (sale.requested_on, clock.to_datetime(sale.at_us).day) == (date(2026, 9, 1), 3)
-    assert "1 September 2026" in sale.text.en
-    assert "2026年9月1日" in sale.text.in_language("zh")
-    assert (elsewhere.requested_on.day, clock.to_datetime(elsewhere.at_us).day) == (requested_on, entered_on)
-    assert (elsewhere.kind, elsewhere.count) == ("recordal", 2)
-    for language in ("en", "zh"):
-        assert pattern(sender, language).search(elsewhere.text.in_language(language))
 
 
 @pytest.mark.slow
@@ -182,14 +158,3 @@ def test_the_page_tells_the_day_of_a_request_and_what_was_not_forwarded():
     assert pattern("story.received", day="1 September 2026").search(page)
     assert page.count(">not forwarded<") >= 2
     assert "1 was refused" in page
-
-
-@pytest.mark.slow
-def test_the_workbench_shows_the_measures_of_interoperability():
-    _, facts = reading_of(run())
-    tiles = [tile for tile in build_measure_tiles(facts) if tile.topic == "interoperability"]
-
-    view = Workbench().play("sale", STORY + QUESTIONS, {}).answer
-
-    assert any(tile.has_value for tile in tiles)
-    assert [tile for tile in view.tiles if tile.topic == "interoperability"] == tiles

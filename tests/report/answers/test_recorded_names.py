@@ -133,6 +133,7 @@ expect:
 """
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("other_words", "name"), [("STELLA", "NOVA"), ("Nova", 'NOVA ("JP-40101")')])
 def test_an_imported_mark_has_one_name(tmp_path, other_words, name):
     (tmp_path / "register.csv").write_text(

@@ -44,6 +44,7 @@ def test_a_refused_dealing_in_classes_that_the_mark_lacks_is_no_claim():
     assert find_effect(facts, "licence", "DE").value != {"DE": "in-effect"}
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(("office", "sale", "claim"), [("DE", {}, EARLIER), ("GB", EARLIER, LATER)])
 @pytest.mark.parametrize(
     ("resale", "expected"),

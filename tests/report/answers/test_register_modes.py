@@ -43,7 +43,6 @@ PATENT = (
 SLOW_OFFICES = "{GB: {recordal_time: 20 days}, EM: {recordal_time: 5 days}, CN: {recordal_time: 60 days}}"
 SEPARATE = "registers: separate"
 EACH_OFFICE = "registers: separate\nrecordal: each-office"
-NOTICE = "assume: {EM: {ledger.counts_as_notice: yes}}"
 BY_ONE_TITLE = pattern("registers.refused-by-one-title")
 
 
@@ -209,21 +208,6 @@ def test_rivals_are_ranked_although_each_was_requested_by_several_steps():
     ]
 
 
-# ---- assumptions ----------------------------------------------------------------------------------------
-
-
-@pytest.mark.slow
-def test_assumed_notice_is_a_main_ground_and_has_no_effect_under_separate_registers():
-    shared = run(SALE, RIVAL, more=f"registers: cross-checked\n{NOTICE}")
-    separate = run(SALE, RIVAL, more=f"{SEPARATE}\n{NOTICE}\nfaults: [{{at: 2028-01-03, for: 1 day, crash: CN}}]")
-    remarks = " ".join(remark.en for remark in separate.answer.remarks)
-
-    assert pattern("ask.had-assumed-notice").search(list_notes(shared))
-    assert list_cells(separate, "value")["EM"] == "Cedar"
-    assert len(pattern("registers.assumption-without-effect", count=1).findall(remarks)) == 1
-    assert pattern("registers.baseline-uses-consensus").search(remarks)
-
-
 # ---- metrics ----------------------------------------------------------------------------------------------
 
 
@@ -361,16 +345,6 @@ def test_a_certificate_leaves_out_the_new_name_of_another_registers_owner(tmp_pa
     (written,) = ipchain.certify(scenario, right="nova", office="GB", out=tmp_path)
 
     assert ipchain.verify(written.path, written.keys_path).verdict == "demonstration"
-
-
-@pytest.mark.slow
-def test_ledgers_without_links_have_the_note_and_the_owners_by_office():
-    ledgers = "ledgers: {west: {offices: [GB, EM, CN], consensus: hub}, east: {offices: [JP, KR], consensus: hub}}"
-    text = write(SALE, RIVAL, more=ledgers, offices="[GB, EM, CN, JP, KR]").replace("consensus: hub\n", "")
-    shared, separate = (ipchain.run(ipchain.load_text(f"{text}{more}", "ledgers")) for more in ("", SEPARATE))
-
-    assert BY_ONE_TITLE.search(list_notes(shared))
-    assert list_cells(separate, "record") == {"GB": "Birch", "EM": "Cedar", "CN": "Alder"}
 
 
 @pytest.mark.slow

@@ -33,6 +33,7 @@ ALLOWED = "assume: {GB: {registers.trade-mark.royalties.after_end: yes}}\n"
 TWO_LEDGERS = "ledgers: {first: {offices: [GB], consensus: hub}, second: {offices: [EM, JP], consensus: hub}}\n"
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("consent", "settings", "instalments"),
     [(CONSENT, ALLOWED, 3), ("", ALLOWED, None), (CONSENT, "", None), ("", ALLOWED + TWO_LEDGERS, None)],

@@ -188,6 +188,7 @@ def test_wipos_recordal_alone_is_unknown_where_a_state_requires_documents(territ
 # ---- absent offices
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("decision", ["expel-office", "suspend-office"])
 def test_the_register_of_an_absent_office_is_unknown_from_the_next_day(decision):
     expect = [

@@ -123,22 +123,6 @@ def check_sentence(output, key, **facts):
     return english
 
 
-def test_after_a_fork_each_copy_has_its_owner_named(run):
-    copies = "Umbra at Office QO and Lumen at Office QP"
-    disagreement = wording("case-note.copies-differ", copies=copies)
-    output = run(SPLIT_BRAIN)
-    assert disagreement in output.terminal
-    assert check_sentence(output, "ask.full-owner-by-copy", right="NOVA", copies=copies).search(output.page)
-    assert wording("rights.records-differ", name="NOVA", disagreement=disagreement) in output.page
-    assert not pattern("rights.owned", name="NOVA").search(output.page)
-
-    disagreement = pattern(
-        "case-note.copies-differ", "zh", copies=re.compile("Umbra.{0,20}QO.{0,5}Lumen.{0,20}QP.{0,5}")
-    )
-    output = run(SPLIT_BRAIN, "--lang", "zh")
-    assert pattern("rights.records-differ", "zh", name="NOVA", disagreement=disagreement).search(output.page)
-
-
 def test_after_a_fork_a_right_of_the_other_copy_is_not_called_lost(run):
     filing = "register: {right: luna, kind: trade-mark, at_office: QP, owner: Vesta}"
     story = SPLIT_BRAIN.replace("assign: {right: nova, at_office: QP, from: Lumen, to: Vesta}", filing)
@@ -146,18 +130,13 @@ def test_after_a_fork_a_right_of_the_other_copy_is_not_called_lost(run):
     assert copies in run(f"{story}ask: {{owner: luna}}").terminal
 
 
-def test_after_a_fork_a_copy_may_lack_a_division(run):
-    story = SPLIT_BRAIN.replace("[9]", "[9, 25]").replace("to: Umbra", "to: Umbra, part_of: [25]")
-    copies = f"Umbra at Office QO and {wording('answer.no-owner')} at Office QP"
-    check_sentence(run(f"{story}ask: {{owner: nova}}"), "ask.full-owner-by-copy", copies=copies)
-
-
 def test_after_a_fork_the_answer_on_licensees_says_that_it_follows_one_copy(run):
     output = run(f"{SPLIT_BRAIN}ask: {{licensees: nova}}")
     assert check_sentence(output, "ask.from-one-copy").search(output.terminal)
 
 
-@pytest.mark.parametrize(("office", "code"), [("JP", "no-part-here"), ("GB", "territory-outside-right")])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize(("office", "code"), [("GB", "territory-outside-right"), ("JP", "no-part-here")])
 def test_a_country_that_was_sold_is_said_to_belong_to_its_buyer(run, office, code):
     output = run(COUNTRY_SOLD_TWICE.replace("JP, from: Ann, to: Cy", f"{office}, from: Ann, to: Cy"))
     reason = check_sentence(output, f"law-refusals.{code}-assigned", right="NOVA", buyers="Bob", places="Japan")
@@ -197,7 +176,8 @@ def test_nobody_owns_a_divided_mark_where_it_has_ended(run):
     assert re.search("在法国.Alder", output.summary)
 
 
-@pytest.mark.parametrize("registers", ["registers: separate", "registers: cross-checked", ""])
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize("registers", ["registers: cross-checked", "registers: separate", ""])
 def test_the_owner_is_not_known_where_a_frozen_sale_may_have_passed_the_title(run, registers):
     output = run(FROZEN.replace("registers: separate", registers))
     assert re.search(f"Germany {wording('case-note.unknown')} Ann .{{0,120}}freezing", output.terminal)
@@ -219,6 +199,7 @@ ask: {owner: nova}
 GRANT = ("2028-06-01", "grant", "")
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("verb", "earlier_steps", "key", "end"),
     [

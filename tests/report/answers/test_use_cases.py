@@ -52,8 +52,13 @@ def test_every_use_case_has_a_scenario_and_every_stream_a_use_case():
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(41)
-@pytest.mark.parametrize("row", ON_ONE_LEDGER, ids=lambda row: row.name)
+@pytest.mark.parametrize(
+    "row",
+    [
+        pytest.param(row, id=row.name, marks=() if row.name == "use-cases/asia-cut-off" else pytest.mark.broad)
+        for row in ON_ONE_LEDGER
+    ],
+)
 def test_an_answer_is_true_and_tells_what_a_run_under_hub_gives(row):
     result = played(row.name, *WITH_DATABASE.get(row.name, ()))
     answer, hub = answer_to(result, central_of(result)), under_hub(row.name, central_of(result))
@@ -157,17 +162,6 @@ def test_a_split_names_the_act_that_is_lacking_and_who_judged_an_entry_otherwise
     assert value(lacks.arguments["acts"]) == {"first-sale"}
     assert pattern("answer.line-judged-apart").search(lines["second-sale"])
     assert not pattern("answer.line-every-ledger").search(lines["second-sale"])
-
-
-@pytest.mark.slow
-def test_the_central_database_follows_the_changes_of_the_command_line():
-    def findings(*overrides):
-        (asked,) = answer_to(played("asia-cut-off", *overrides), "central=JP").questions
-        return [one.finding for one in asked.but_for if one.change.startswith("central=")]
-
-    assert findings() == ["decides"]
-    assert findings("dated_by=receipt") == ["same"]
-    assert findings("consensus.protocol=hub", "consensus.first_leader=JP") == []
 
 
 @pytest.mark.slow

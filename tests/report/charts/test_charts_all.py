@@ -33,6 +33,7 @@ def test_a_chart_parses_and_nothing_in_it_leaves_the_drawing(name, language, pla
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("letters", [DESKTOP_FONT_SIZE, PHONE_FONT_SIZE])
 @pytest.mark.parametrize(("name", "language", "place"), EVERY)
 def test_no_text_covers_another_on_a_wide_page_or_on_a_phone(name, language, place, letters):

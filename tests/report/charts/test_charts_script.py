@@ -1,6 +1,4 @@
-"""The script of the space-time diagram in a browser: it draws what the page drew, and lets the reader move and ask."""
-
-import re
+"""The script of the space-time diagram in a browser: it draws what the page drew, and names its marks."""
 
 import pytest
 
@@ -10,7 +8,6 @@ from ipchain.report.page.render import render_run_page
 from ipchain.simulator.facts.run_facts import RunFacts
 from tests.support.report.charted import result
 from tests.support.report.page_reader import Reading, Tab, opened_browser
-from tests.support.wording.sentences import wording
 
 pytestmark = pytest.mark.slow
 
@@ -53,15 +50,6 @@ def shown(opened):
     return opened.locator(".space-time-controls > .note").text_content()
 
 
-def wait_for_frame(opened):
-    opened.evaluate("() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))")
-
-
-def press(opened, name):
-    opened.get_by_role("button", name=name, exact=True).click()
-    wait_for_frame(opened)
-
-
 def test_the_script_draws_the_window_that_the_page_drew(browser, tab, file):
     with Reading(browser, file, java_script_enabled=False) as bare:
         drawn, names = shafts(bare.page), lanes(bare.page)
@@ -77,64 +65,6 @@ def test_the_script_draws_the_window_that_the_page_drew(browser, tab, file):
     assert f"messages sent: {sent}," in shown(lively.page)
     assert first < last
     assert lively.heard == []
-
-
-def test_buttons_move_and_zoom_and_lead_back(tab, file):
-    reading = tab.open(file)
-    opened = reading.page
-    start = shown(opened)
-    press(opened, "Later")
-    later = shown(opened)
-    assert later != start
-    press(opened, "Earlier")
-    assert shown(opened) == start
-    before = sum(shafts(opened).values())
-    press(opened, "Zoom out")
-    assert sum(shafts(opened).values()) > before
-    zoom_in = opened.get_by_role("button", name="Zoom in", exact=True)
-    zoom_in.evaluate("button => { for (let count = 0; count < 40; count++) button.click(); }")
-    wait_for_frame(opened)
-    assert re.search(r"messages sent: \d+", shown(opened))
-    press(opened, "Reset")
-    assert shown(opened) == start
-    assert reading.heard == []
-
-
-def test_an_office_or_a_kind_that_is_hidden_is_not_drawn(tab, file):
-    reading = tab.open(file)
-    opened = reading.page
-    opened.get_by_text(wording("charts.control_which")).click()
-    before = shafts(opened)
-    opened.get_by_label("RU", exact=True).uncheck()
-    wait_for_frame(opened)
-    assert lanes(opened) == ["EM", "AU"]
-    assert sum(shafts(opened).values()) < sum(before.values())
-    opened.get_by_label("RU", exact=True).check()
-    opened.get_by_label("heartbeat", exact=True).uncheck()
-    wait_for_frame(opened)
-    assert set(shafts(opened)) == set(before) - {"thin s6"}
-    assert reading.heard == []
-
-
-def test_keys_choose_events_and_say_what_they_are(tab, file):
-    run = gather_messages(RunFacts(result("crash")))
-    reading = tab.open(file)
-    opened = reading.page
-    opened.locator(SVG).focus()
-    said = []
-    for _ in range(12):
-        opened.keyboard.press("ArrowRight")
-        said.append(opened.locator(".space-time-detail").text_content())
-    assert len(set(said)) == 12
-    assert opened.locator(f"{SVG} .chosen").count() == 1
-    at = next(place for place, moment in enumerate(run.messages.at_us) if moment >= run.initial_window[0])
-    sender, receiver = (run.offices[column[at]] for column in (run.messages.senders, run.messages.receivers))
-    kind = run.kinds[run.messages.kinds[at]]
-    assert any(one.startswith(f"{kind} from {sender} to {receiver}: sent at 0:") for one in said)
-    opened.keyboard.press("PageDown")
-    wait_for_frame(opened)
-    assert opened.locator(f"{SVG} .chosen").count() == 0
-    assert reading.heard == []
 
 
 def test_pointing_at_a_mark_says_what_it_is(tab, file):

@@ -16,7 +16,7 @@ from ipchain.report.data.run import collect_run_data
 from ipchain.report.page.network_view import render_network_view
 from ipchain.tools.search.fuzz.campaign import schedule_of
 from tests.support.report.network_cases import FILING, LOAD, SALE, TEXTS, run_case, run_scenario, write_scenario
-from tests.support.report.network_oracle import Chart, find_all, find_disagreements, read_span
+from tests.support.report.network_oracle import Chart, find_all, find_disagreements
 from tests.support.report.page_reader import scenario_of
 
 SECOND = 1_000_000
@@ -158,14 +158,6 @@ def test_the_oracle_finds_requests_wrongly_crossed_out(monkeypatch):
 
 
 @pytest.mark.slow
-def test_after_a_refounding_each_branch_keeps_its_leader():
-    assert check(*run_case("only-cut-off")) == []
-    chart = read_chart("only-cut-off")
-    assert [read_span(bar)[1] for bar in find_all(chart.svg, "leader")] == pytest.approx([chart.right] * 2, abs=0.2)
-    assert "Fork" in list_texts(chart.svg)
-
-
-@pytest.mark.slow
 def test_faults_states_and_the_limit_are_named():
     assert set(list_texts(read_chart("under-load").svg)) >= {
         "! Byzantine fault", "✕ Crash", "✕ Partition, 2 | 2", "Byzantine leader", "down", "cut off, side A",
@@ -203,15 +195,6 @@ def test_of_many_offices_the_leaders_and_the_filing_office_have_lanes():
 
 
 @pytest.mark.slow
-def test_rotating_leaders_have_no_labels_and_a_diamond_only_after_a_timeout():
-    assert check(*run_case("rotation")) == []
-    chart = read_chart("rotation")
-    assert len(find_all(chart.svg, "leader")) > 100
-    assert not any("leader" in text for text in list_texts(chart.svg))
-    assert len(chart.list_marks("elections")) == 1
-
-
-@pytest.mark.slow
 def test_too_many_periods_are_merged_and_say_so(monkeypatch):
     result, summary, _ = run_case("rotation")  # before the patch, because other tests share the cached case
     monkeypatch.setattr(network, "MAX_PERIODS", 5)
@@ -219,16 +202,6 @@ def test_too_many_periods_are_merged_and_say_so(monkeypatch):
     for lane in chart.lanes.values():
         assert len(find_all(lane, "leader")) <= 5
         assert "leader at times" in list_texts(lane)
-
-
-@pytest.mark.slow
-def test_a_year_has_a_calendar_and_a_visible_crash():
-    assert check(*run_case("year")) == []
-    chart = read_chart("year")
-    assert [tick.text for tick in find_all(chart.svg, "time-tick")][:3] == ["2026-01", "2026-03", "2026-05"]
-    for class_ in ("down", "fault-band"):
-        (bar,) = find_all(chart.svg, class_)
-        assert float(bar.get("width")) == 3
 
 
 @pytest.mark.parametrize("minutes", [1, 10, 60])

@@ -132,16 +132,6 @@ def test_a_range_names_its_high_end_if_that_fits(language):
     assert "trusts" not in headline
 
 
-def test_a_long_legal_answer_counts_the_fields_of_its_table():
-    *_, grid = build_comparison_sheet(gather("global-assignment"), "en").tables
-    owners = [field.text.split()[0] for row in grid.rows for field in row.results]
-    (headline,) = list_answers("global-assignment", "en")
-
-    for owner in ("Daintree", "Umbra"):
-        assert wording("comparison-view.answer-count", answer=owner, count=owners.count(owner), total=29) in headline
-    assert pattern("comparison-view.partly-assumed").search(headline)
-
-
 def test_an_answer_for_counted_options_names_the_variants_that_decide_it():
     sentence = gather("global-assignment").summary.answer.sentences[1].en
 

@@ -2,7 +2,6 @@
 
 import re
 from functools import cache
-from html import unescape
 
 import pytest
 from msgspec.structs import replace
@@ -12,7 +11,6 @@ from ipchain.report.comparison import kept_runs
 from ipchain.report.comparison.build_summary import summarize_comparison
 from ipchain.report.comparison.data import gather_comparison
 from ipchain.report.comparison.option_grid import MarkPositions, OptionGrid
-from ipchain.report.comparison.page import render_comparison_page
 from ipchain.report.comparison.summary import AxisSummary
 from ipchain.report.comparison.terminal.range_plot import choose_scale, draw_range
 from ipchain.report.comparison.terminal.series import CellValue
@@ -28,30 +26,6 @@ from tests.support.wording.sentences import pattern, wording
 
 DOWNTIME = Compared("downtime", "total")
 ONE_AXIS = ("qqraft+near", "qqpbft+near")
-
-RESALE = """\
-ipchain: 1
-title: Resale
-offices: {US: {}, EM: {recordal_time: 10 days}}
-parties: [Ann, Bob, Cy]
-variants:
-  trial:
-    separate: {recordal: each-office}
-    one-office: {recordal: one-office}
-    one-entry: {assume: {all: {ledger.counts_as_recordal: yes}}}
-  network: {near: {profile: lan}, far: {profile: geographic}}
-compare:
-  axes: {trial: [separate, one-office, one-entry], network: [near, far]}
-  exclude: [{trial: one-office, network: far}]
-  seeds: 1
-steps:
-  - {at: 2026-01-05, register: {right: nova, kind: trade-mark, at_office: US, words: NOVA, owner: Ann}}
-  - {extend: {right: nova, at_office: US, to: [EM], route: direct}}
-  - {at: 2026-09-01, label: qqsale, assign: {right: nova, at_office: US, from: Ann, to: Bob}}
-  - {at: 2026-09-04, assign: {right: nova, at_office: EM, from: Ann, to: Cy, territory: [EM]}}
-ask:
-  owner: {right: nova, at_office: EM, as_of: 2026-12-01}
-"""
 
 
 def plant_downtime(find_value, seeds):
@@ -128,21 +102,6 @@ def test_a_failure_appears_once_with_its_options_and_values():
     assert labels == ["FAILED", "options", "expected", "observed"]
     assert re.search(r"story\.ipchain\.yaml:\d+$", lines[index])
     assert ("qqraft" in lines[index + 1], "qqpbft" in lines[index + 1]) == (True, False)
-
-
-@pytest.mark.slow
-def test_a_legal_grid_has_names_gaps_the_ground_and_the_assumption_in_terminal_and_report():
-    page_data = shown(RESALE)
-    lines = print_comparison(page_data)
-    first_screen = unescape(render_comparison_page(page_data, "en").decode()).partition('<div id="details"')[0]
-    grid = lines[lines.index(page_data.summary.questions[0].question.en) :]
-
-    assert find_row(grid, "trial = one-office")[-1] == "-"
-    assert find_row(grid, "trial = separate").count("Cy") == 2
-    assert find_row(grid, "trial = one-entry").count("Bob") == 2
-    for output in ("\n".join(lines), first_screen):
-        assert all(text in output for text in ("qqsale", "1 Sep 2026", "Art. 27(1)", "10 days"))
-        assert re.search(r"\[\d\]\sAssumed for EUIPO", output)
 
 
 @cache

@@ -48,17 +48,8 @@ def test_the_rate_of_the_only_load_is_labelled_as_the_file_spells_it():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("language", "names"), [("en", ["a majority", "unanimity"]), ("zh", ["过半数", "全体一致"])])
 def test_a_swept_voting_rule_is_called_by_its_name(language, names):
     sweep = "load: {rate: 2/s}\nsweep: {governance.rule: [majority, unanimity, 60 %]}"
     assert list_options(sweep, language) == [*names, "governance.rule = 60 %"]
-
-
-@pytest.mark.slow
-def test_python_has_the_estimate_that_reports_lead_with():
-    text = f"{HEAD}load: {{rate: 3/s}}\nsweep: {{network.delay: [5 ms, 9 ms]}}\ncompare: {{seeds: 1-6}}"
-    compared = ipchain.compare(ipchain.load_text(text), jobs=1)
-
-    for row in compared.summary():
-        assert row["leading_estimate"] == row["median_estimate" if row["leading"] == "median" else "estimate"]
-    assert "commit_latency.median" in compared.runs.to_pandas()

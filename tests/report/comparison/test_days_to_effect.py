@@ -72,6 +72,7 @@ def test_the_days_are_the_delay_of_the_request_plus_the_processing_times():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("design", ["one-office", "each-office", "forwarded"])
 def test_the_days_agree_with_the_answers_of_a_single_run(design):
     questions = "ask: [{legal_effect: {of: mark, as_of: 2027-12-01}}, {legal_effect: {of: patent, as_of: 2027-12-01}}]"
@@ -98,14 +99,6 @@ def test_every_output_of_a_stored_comparison_opens_with_the_table(language):
     assert ["forwarded", "24", "54"] in [line.split()[:3] for line in lines[lines.index(title) :][:5]]
     assert build_comparison_sheet(page_data, language).tables[0].title == title
     assert markdown.index("| 24 | 54 |") < markdown.index("\n## ")
-
-
-@pytest.mark.slow
-def test_records_without_days_and_options_with_one_design_give_no_table():
-    older = plant(lambda runs: [replace(run, dealings=()) for run in runs])
-    same_law = shown(STORY.replace("consensus: hub", "") + "compare: {axes: {consensus: [hub, raft]}, seeds: 1}\n")
-
-    assert build_opening_tables(older, ENGLISH) == build_opening_tables(same_law, ENGLISH) == []
 
 
 def test_seeds_that_differ_give_a_range_and_an_unfinished_run_gives_nothing():

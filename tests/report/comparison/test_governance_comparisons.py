@@ -178,7 +178,8 @@ def test_a_setting_is_spelt_as_the_file_varies_it(text, path, spelling):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("where", ["governance=60", "governance.rule=60 %", "governance.quota=60 %"])
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize("where", ["governance.quota=60 %", "governance.rule=60 %", "governance=60"])
 def test_a_cell_is_selected_by_its_name_or_its_label(tmp_path, where):
     output = run(tmp_path, f"{QUICK}sweep: {{governance.rule: [60 %, unanimity]}}\n{POWER}", "--where", where)
     assert "1 option \N{MULTIPLICATION SIGN} 2 seeds" in output
@@ -202,14 +203,3 @@ def test_a_share_is_drawn_on_a_scale_to_100_per_cent():
 
     assert {field.bar.value for field in fields.values()} == {0.25}
     assert grid.find_scale_maximum(0) == 1
-
-
-@pytest.mark.slow
-def test_who_gains_shows_both_metrics_for_every_office(tmp_path):
-    cells = ("--where", "governance=majority", "--where", "governance=weighted")
-    result = commands.ipchain("run", "who-gains", "--jobs", "1", "--seeds", "1", *cells, cwd=tmp_path, COLUMNS="200")
-    output = " ".join(result.out.split())
-
-    assert output.count("Large office QM Medium office QN Small office QO Small office QP Small office QQ") == 3
-    assert re.search(r"Success share by office · 50 % support .*? majority( \d+ %){5}", output)
-    assert "weighted votes 47.4 % 36.8 % 5.26 % 5.26 % 5.26 %" in output

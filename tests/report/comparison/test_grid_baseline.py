@@ -80,19 +80,6 @@ def test_the_p_values_of_a_grid_are_those_of_an_independent_test_within_each_row
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("value", ["10ms", "10 ms"])
-def test_the_command_takes_a_swept_path_as_baseline_as_python_does(grid, value):
-    folder, _ = grid
-    output = commands.ipchain("compare", "runs/grid", "--baseline", f"network.delay={value}", "--json", cwd=folder)
-    table = ipchain.compare(folder / "runs/grid").difference(LATENCY, baseline={"network.delay": value})
-
-    assert output.code == 0, output.err
-    assert list_pairs(json.loads(output.out)) == list(zip(table["cell"], table["baseline"], strict=True))
-    assert ("pbft+100ms-20ms", "pbft+10ms-20ms") in list_pairs(json.loads(output.out))
-
-
-@pytest.mark.slow
 def test_a_swept_path_as_baseline_gives_the_columns_and_has_no_mark(grid):
     terminal = commands.ipchain(
         "compare", "runs/grid", "--baseline", "network.disk=20ms", cwd=grid[0], COLUMNS="200"

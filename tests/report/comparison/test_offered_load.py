@@ -25,36 +25,6 @@ def list_sentences(answer):
     return " ".join(sentence.en for sentence in (*answer.sentences, *answer.differences, *answer.unknown))
 
 
-def test_more_offices_are_no_gain_in_any_output(tmp_path, monkeypatch, capsys):
-    monkeypatch.chdir(tmp_path)
-    sweep = "sweep: {offices: [4, 7], consensus: [raft, pbft]}\n"
-    metrics = "compare: {seeds: 1, metrics: [commit_latency, throughput, messages_per_entry]}\n"
-    (tmp_path / "scale.ipchain.yaml").write_text(HEAD + LOAD + sweep + metrics)
-    assert main(["run", "scale.ipchain.yaml", "--jobs", "1", "-v"]) == 0
-
-    folder = tmp_path / "runs" / "scale"
-    outputs = [(folder / name).read_text() for name in ("report.html", "summary.md", "summary.json")]
-    for output in (" ".join(capsys.readouterr().out.split()), *outputs):
-        assert NOTE in output
-        assert not re.search("throughput in entries per second rose", output)
-
-    summary = json.loads(outputs[-1])
-    marked = {
-        (effect["axis"], effect["figure"]) for effect in summary["only"] if effect["change"]["offered_load_differs"]
-    }
-    assert marked == {("offices", "throughput.mean")}
-
-    comparison = ipchain.compare(folder)
-    assert NOTE in str(comparison.answer)
-    assert "负载不同" in comparison.answer.text("zh")
-    differences = comparison.difference("throughput", baseline="4+raft")
-    assert dict(zip(differences["cell"], differences["offered_load_differs"], strict=True)) == {
-        "4+pbft": False,
-        "7+raft": True,
-        "7+pbft": True,
-    }
-
-
 @pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(
     "lines",

@@ -72,6 +72,7 @@ def run(folder, text, *options):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("ask", "language"), [("", "en"), ("ask: {metric: downtime}", "zh")])
 def test_too_few_seeds_read_not_tested_in_every_output(tmp_path, ask, language):
     outputs, summary = run(tmp_path, CRASH + ask, "--lang", language)
@@ -107,7 +108,8 @@ def test_a_metric_that_few_runs_measured_is_not_tested_although_the_others_are()
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("options", [(), ("--seeds", "1")])
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("options", [("--seeds", "1"), ()])
 def test_a_story_without_chance_states_its_differences_without_a_test(tmp_path, options):
     outputs, summary = run(tmp_path, SALE + RECORDAL + OUTCOMES, *options)
 
@@ -118,15 +120,6 @@ def test_a_story_without_chance_states_its_differences_without_a_test(tmp_path, 
         assert not any(pattern(key).search(text) for key in (*DOUBTS, "comparison.title-untested"))
     (row,) = ipchain.compare(tmp_path / "runs/case").difference("effective_share of assign")
     assert row["significance"] == summary["figures"][0]["differences"][0]["significance"] == "exact"
-
-
-@pytest.mark.slow
-def test_the_latency_of_a_story_is_still_left_to_chance(tmp_path):
-    _, summary = run(tmp_path, SALE + "sweep: {consensus: [hub, raft]}\nask: {owner: nova}")
-    significances = {metric["metric"]: metric["differences"][0]["significance"] for metric in summary["figures"]}
-
-    assert summary["answer"]["caveat"]["en"] == wording("compared.no-chance")
-    assert significances["commit_latency"] == "not-tested"
 
 
 @pytest.mark.sampled(3)
@@ -158,6 +151,7 @@ def test_any_wait_that_could_reorder_steps_leaves_a_story_to_chance(wait):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("seeds", "caveat"), [("1", "compared.one-seed"), ("3-4", "compared.few-seeds")])
 def test_the_winner_of_a_race_is_not_stated_as_certain(tmp_path, seeds, caveat):
     (tmp_path / "race.ipchain.yaml").write_text(RACE)

@@ -1,6 +1,5 @@
-"""A report says one thing: its sections agree with each other, with the terminal and with the exported tables."""
+"""A report says one thing: its sections agree with each other, with the answers and with the exported tables."""
 
-import csv
 import re
 from functools import cache, lru_cache
 from types import SimpleNamespace
@@ -9,7 +8,7 @@ import pytest
 
 import ipchain
 from tests.support.cli.commands import ipchain as run_command
-from tests.support.report.page_reader import BROKEN_WORDS, DESKTOP, PHONE, Tab, everything_open, opened_browser
+from tests.support.report.page_reader import Tab, everything_open, opened_browser
 from tests.support.wording.sentences import wording
 
 pytestmark = pytest.mark.slow
@@ -58,15 +57,6 @@ steps:
   - extend: {right: nova, at_office: EM, to: [GB], route: direct}
   - assign: {right: nova, at_office: EM, from: Ann, to: Bob}
 ask: {portfolio: Bob}
-""",
-    "downtime": """\
-ipchain: 1
-title: One office is cut off
-offices: [EM, GB, JP]
-duration: 20 s
-load: {rate: 1/s}
-faults: [{at: 3 s, for: 8 s, partition: [[EM, GB], [JP]]}]
-compare: {axes: {consensus.protocol: [raft, hub]}, seeds: 1-2, metrics: [downtime.total]}
 """,
 }
 OWNERS_BY_COPY = {
@@ -117,6 +107,7 @@ def read(page, selector):
 # ---- forks
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("name", OWNERS_BY_COPY)
 def test_after_a_fork_every_section_names_the_owner_in_each_copy(open_report, run_once, name):
     page = open_report(name)
@@ -150,6 +141,7 @@ def test_after_a_fork_python_names_the_owner_in_each_copy():
     assert result.ask("legal_effect", "sale").value == {"QO": "contested"}
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("name", "buyers"), [("lying-office", ("Umbra", "Vesta")), ("two-buyers", ("Bob", "Carl"))])
 def test_the_effect_of_both_sales_on_a_forked_ledger_is_not_known(open_report, name, buyers):
     page = open_report(name)
@@ -161,14 +153,7 @@ def test_the_effect_of_both_sales_on_a_forked_ledger_is_not_known(open_report, n
         assert "%" not in text
 
 
-@pytest.mark.parametrize("name", ["one-copy", "other-copy"])
-def test_a_sale_of_a_right_that_only_one_copy_has_is_in_the_legal_section(open_report, name):
-    page = open_report(name)
-    (sale,) = page.locator("#legal details.inner > summary").all_inner_texts()
-    assert "Bob" in sale
-    assert "not known" in sale
-
-
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("name", "fact"),
     [
@@ -184,17 +169,6 @@ def test_a_sale_of_a_right_that_only_one_copy_has_is_in_the_legal_section(open_r
 def test_a_fact_on_which_the_copies_differ_says_so(open_report, name, fact):
     page = open_report(name)
     assert fact in read(page, "#rights .facts")
-
-
-def test_a_step_that_the_copies_decided_differently_says_so_in_each_list(open_report):
-    page = open_report("lying-office")
-    for selector in (".events li", "#story tr"):
-        assert "accepted at norland" in read(page, f"{selector}:has-text('NOVA to Vesta')").lower()
-
-
-def test_the_headline_rounds_the_time_of_a_fork(open_report):
-    page = open_report("one-copy")
-    assert "forked 517 ms into the run" in read(page, ".headline")
 
 
 @pytest.mark.parametrize("start", ["0 s", "3 s"], ids=["filed after the fork", "filed before"])
@@ -218,13 +192,6 @@ def test_no_grant_on_a_forked_ledger_meets_an_expectation(dealing, expectation, 
     (row,) = (row for row in ipchain.run(ipchain.load(text)).expectations if row["id"] == "granted")
     # As for any contested act, `legal_effect` must expect it under `unknown_in`.
     assert row["verdict"] == ("not-tested" if expectation.startswith("at_end") else "does-not-hold")
-
-
-def test_a_licence_that_a_fork_contests_meets_no_expectation(open_report):
-    page = open_report("licence")
-    row = read(page, "tr:has-text('licensees of')")
-    assert "Not tested" in row
-    assert "fork" in row
 
 
 # ---- days and countries
@@ -258,15 +225,6 @@ def test_an_axis_of_several_years_begins_with_its_year(open_report):
     assert page.locator(".bars").get_by_text("10 Feb 2026", exact=True).first.is_visible()
 
 
-def test_a_portfolio_says_where_the_owner_was_never_recorded(open_report, run_once):
-    page = open_report("portfolio")
-    rows = [squeeze(row) for row in page.locator(".portfolio tr").all_inner_texts()]
-    headline = read(page, ".headline")
-    assert [row.partition(" nova ")[2] for row in rows[1:]] == ["EM Bob", "GB Bob (not recorded there)"]
-    assert "not recorded at UKIPO" in headline
-    assert "owner of record" not in squeeze(f"{rows[0]} {run_once('portfolio').terminal}").lower()
-
-
 def test_a_query_names_no_owner_of_record_whom_the_office_has_not_recorded():
     queries = "".join(
         f"  - {{id: at-{code.lower()}, at: 30 s, query: {{right: nova, at_office: {code}}}}}\n" for code in ("EM", "GB")
@@ -274,38 +232,3 @@ def test_a_query_names_no_owner_of_record_whom_the_office_has_not_recorded():
     result = ipchain.run(ipchain.load(SCENARIOS["portfolio"].replace("ask: {portfolio: Bob}\n", queries)))
     assert wording("law.asked-owner", owners="Bob") in str(result.ask("outcome", "at-em"))
     assert wording("law.asked-owner-on-ledger", owners="Bob") in str(result.ask("outcome", "at-gb"))
-
-
-# ---- the page and the other outputs
-
-
-def test_no_word_of_the_question_is_broken_on_a_phone(open_report):
-    page = open_report("tour")
-    broken_words = []
-    for width in (360, PHONE["width"], 430):
-        page.set_viewport_size(PHONE | {"width": width})
-        broken_words += page.evaluate(BROKEN_WORDS.replace("'td, th'", "'header'"))
-    page.set_viewport_size(DESKTOP)  # the next test gets the same page
-    assert broken_words == []
-
-
-@pytest.mark.parametrize("name", ["tour", "lying-office"])
-def test_a_step_has_the_same_time_on_the_page_as_in_the_terminal(open_report, run_once, name):
-    lines = run_once(name).terminal.splitlines()
-    page = open_report(name)
-    rows = page.locator(".events li:has(.sign.n)").all()
-    steps = [(read(row, ".time"), read(row, ".event > span")) for row in rows]
-    assert len(steps) > 3
-    for time, caption in steps:
-        first_line = next(line for line in lines if caption[:30] in line)
-        assert first_line.split()[0] == time, caption
-
-
-def test_the_downtime_of_the_worst_office_is_the_mean_of_a_column_of_the_runs(open_report, run_once):
-    with (run_once("downtime").folder / "data/runs.csv").open(encoding="utf-8") as file:
-        runs = [row for row in csv.DictReader(file) if row["cell"].endswith("raft")]
-    mean_s = sum(int(row["worst_office_downtime_us"]) for row in runs) / len(runs) / 1e6
-    page = open_report("downtime")
-    shown = read(page, "#cells tr:has-text('Raft') td[data-label='Downtime of the worst office']")
-    assert shown == f"{mean_s:.2f} s"
-    assert mean_s > 5

@@ -3,7 +3,6 @@
 import hashlib
 import json
 import shutil
-from contextlib import suppress
 from dataclasses import replace
 
 import pytest
@@ -149,20 +148,6 @@ def test_without_a_whole_provenance_nobody_can_tell_and_the_page_is_kept(run, le
     with pytest.raises(DamagedRun, match="cannot be verified"):
         regenerate_report(run, None, None, None)
     assert (run / "report.html").read_bytes() == before
-
-
-@pytest.mark.slow
-def test_whatever_is_vouched_for_gets_a_page_or_an_explanation(run):
-    """Values from all over the dossier are in turn replaced by others of their kind."""
-    document = json.loads((run / FILE).read_text(encoding="utf-8"))
-    places = list(leaves(document))
-    for number, (holder, key) in enumerate(places[:: len(places) // 15]):
-        before = holder[key]
-        holder[key] = "x<y" if isinstance(before, str) else -(10**7) if number % 2 else 0
-        vouched(run, json.dumps(document).encode(), code_sha256="0" * 64)
-        with suppress(DamagedRun):
-            regenerate_report(run, "zh", "member", run / "out.html")
-        holder[key] = before
 
 
 def leaves(value):

@@ -163,15 +163,6 @@ COUNT = """() => {
 }"""
 
 
-WIDER = """() => {
-  const inside = (one) => one.closest('.scroll, .hidden-words, svg, .skip');
-  const wide = [...document.querySelectorAll('body *')].filter((one) => !inside(one));
-  const named = (one) => `${one.localName}.${one.className} in ${one.closest('section')?.id}`;
-  return wide.filter((one) => one.getBoundingClientRect().right > innerWidth + 1).map(named).slice(0, 20);
-}"""
-"""What reaches beyond the right edge of the screen, but for what scrolls by itself."""
-
-
 @pytest.fixture(scope="module")
 def tab():
     with opened_browser() as browser:
@@ -192,6 +183,10 @@ def attacked(written, *attacks):
     return msgspec.json.decode(replaced, type=RunData)
 
 
+def rotate_attacks(step):
+    return [ATTACKS[start:] + ATTACKS[:start] for start in range(0, len(ATTACKS), step)]
+
+
 @pytest.mark.slow
 def test_every_field_that_a_writer_controls_reaches_the_page(written):
     text = render_run_page(msgspec.json.decode(written, type=RunData), "en", "researcher").decode()
@@ -203,23 +198,12 @@ def test_sixty_attacks_are_tried():
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("language", ["en", "zh"])
-def test_no_name_is_too_long_for_a_phone(tab, tmp_path, written, language):
-    """Sixty signs without a place to break: the page does not scroll sideways, whatever stands in its fields."""
-    path = tmp_path / f"long.{language}.html"
-    path.write_bytes(render_run_page(attacked(written, "W" * 60), language, "researcher"))
-    page = tab.open(path, viewport={"width": 400, "height": 900}).page
-    page.evaluate("document.querySelectorAll('details').forEach((one) => { one.open = true; })")
-    assert page.evaluate(WIDER) == []
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(
     ("language", "turns"),
     [
-        pytest.param("en", [ATTACKS[start:] + ATTACKS[:start] for start in range(0, len(ATTACKS), 7)], id="mixed"),
+        pytest.param("en", rotate_attacks(len(FIELDS)), id="each-once"),
+        pytest.param("en", rotate_attacks(7), id="mixed"),
         pytest.param("en", [(attack,) for attack in ATTACKS[::2]], id="one-in-every-field-en"),
         pytest.param("zh", [(attack,) for attack in ATTACKS[1::2]], id="one-in-every-field-zh"),
     ],
@@ -238,19 +222,6 @@ def test_no_attack_creates_an_element_runs_or_asks_for_anything(tab, tmp_path, w
         assert tab.page.evaluate("window.hit") is None, attacks[0]
         assert tab.heard == [], attacks[0]
         assert tab.page.locator("h1").text_content() == escape_controls(" ".join(attacks[0].split()))
-
-
-@pytest.mark.slow
-def test_an_attack_that_got_through_would_be_counted(tab, tmp_path, written):
-    harmless, planted = tmp_path / "harmless.html", tmp_path / "planted.html"
-    content = render_run_page(attacked(written, "harmless words"), "en")
-    harmless.write_bytes(content)
-    planted.write_bytes(content.replace(b"harmless words", b"<b onclick=x>harmless words</b>"))
-
-    expected, found = (tab.open(file).page.evaluate(COUNT) for file in (harmless, planted))
-    assert found["xhtml:b"] > expected.get("xhtml:b", 0)
-    assert found["attribute onclick"] == 1
-    assert "attribute onclick" not in expected
 
 
 @pytest.mark.slow

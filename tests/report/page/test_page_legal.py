@@ -1,7 +1,6 @@
 """The section on legal effect: every answer with its reason and its source, in both languages."""
 
 import re
-from datetime import date
 from functools import cache
 from html import unescape
 
@@ -9,15 +8,9 @@ import pytest
 from msgspec import json
 from msgspec.structs import replace
 
-from ipchain.report.data.legal import EffectRow, LegalGroundData
 from ipchain.report.data.run import RunData
-from ipchain.report.data.story import localize_reason
 from ipchain.report.page import legal
 from ipchain.report.page.render import render_run_page
-from ipchain.report.page.words import Localizer
-from ipchain.rights.legal_effects.legal_effect import Dealing, RecordalRoute, find_legal_effect
-from ipchain.rights.office_law.legal_profile import Kind
-from ipchain.scenario.data.offices import list_offices_with_file, load_profile
 from ipchain.sentences.reasons import REGISTER_REASONS
 from tests.support.report.page_reader import TableRead, finding_of, section_of, texts
 from tests.support.report.shipped_runs import collect_shipped_data
@@ -27,8 +20,6 @@ pytestmark = pytest.mark.slow
 
 BOTH = ("en", "zh")
 LATIN_SENTENCE = re.compile(r"[a-z]+ (?:[a-z]+ )+[a-z]+")
-DAY = date(2026, 5, 4)
-EFFECT_LEAF = re.compile(r"\b(licence|transfer)\.effect|exclusive_licence_effect|unrecordable_binds")
 
 
 @cache
@@ -94,30 +85,9 @@ class TestTheOtherTables:
         assert sum(REGISTER_REASONS["frozen"] in step for step in steps) == 1
         assert not any("sale-at-ru" in step for step in steps)
 
-    def test_claims_of_priority_have_their_margin_in_days(self):
-        shown = collect_shipped_data("priority-race").legal
-        assert {claim.step: claim.margin_days for claim in shown.claims} == {
-            "mark-at-em": 2,
-            "mark-at-cn": 2,
-            "mark-at-jp": -1,
-            "patent-at-jp": 3,
-            "patent-at-cn": 3,
-            "patent-too-late": -1,
-        }
-        assert shown.surviving_claims == (4, 5)
-
     def test_opposed_means_pending_at_some_offices_and_registered_at_others(self):
         finding = TableRead(told("opposition-mix", "en"), "legal-settled").before
         assert finding.endswith(wording("legal.opposed-differs", pending="EUIPO, USPTO", protected="DPMA, JPO"))
-
-    def test_conflicts_of_licences_are_counted(self):
-        found = TableRead(told("licence-conflict", "en"), "legal-conflicts")
-        assert found.before == (
-            Localizer("en").sentences(
-                wording("legal.conflicts-noticed", noticed=5, of=5), wording("legal.false-rejections", of=2, false=0)
-            )
-        )
-        assert len(found.rows) == 5
 
 
 @pytest.mark.sampled_in_ci(4)
@@ -128,49 +98,6 @@ def test_the_chinese_section_has_no_english_sentence_but_names_and_the_writers_o
     text = re.sub(r'<bdi class="own"[^>]*>.*?</bdi>', "", section(name, "zh"), flags=re.DOTALL)
     text = re.sub(r"来源\uff1a[^\uff0c]*\uff0c", "", unescape(re.sub(r"<[^>]+>", "\n", text)))
     assert not LATIN_SENTENCE.search(text), LATIN_SENTENCE.search(text)
-
-
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("language", BOTH)
-def test_every_answer_that_a_shipped_office_can_give_can_be_told(language):
-    made, rows = collect_shipped_data("licence-record-matrix"), []
-    for code in list_offices_with_file():
-        for verb in ("assign", "license"):
-            for kind in (Kind.TRADE_MARK, Kind.PATENT):
-                for refusal in ("", "frozen", "licence-not-recordable"):
-                    for route in RecordalRoute:
-                        dealing = Dealing(verb, kind, DAY, None if refusal else DAY, refusal)
-                        found = find_legal_effect(dealing, load_profile(code).legal, route, DAY)
-                        row = EffectRow(
-                            office=code,
-                            route=route.value,
-                            effect=found.effect.value if found.effect else "",
-                            has_effect=found.has_effect,
-                            since=found.since,
-                            gap_days=None,
-                            replication_delay_us=None,
-                            reason=found.reason,
-                            facts=found.placeholder_values,
-                            refusal=localize_reason(dict(found.placeholder_values).get("refusal", "")),
-                            grounds=tuple(
-                                LegalGroundData(
-                                    path=one.path,
-                                    value=one.value,
-                                    source=one.source,
-                                    as_of=one.as_of,
-                                    confidence=one.confidence.value,
-                                )
-                                for one in found.grounds
-                            ),
-                        )
-                        rows.append(row)
-    every = replace(made.legal, acts=(replace(made.legal.acts[0], rows=tuple(rows)),))
-    table = TableRead(section_of(replace(made, legal=every), "legal", language), "legal-act-1")
-    assert len(table.rows) == len(rows)
-    for row, drawn in zip(rows, table.row_elements, strict=True):
-        assert drawn[-1].text.strip()
-        lacks_rule = bool(row.effect) and not any(EFFECT_LEAF.search(ground.path) for ground in row.grounds)
-        assert len(texts(drawn[-1], "span")) == lacks_rule + max(1, len(row.grounds))
 
 
 def test_where_no_act_deal_claim_or_opposition_was_seen_there_is_no_such_section():

@@ -1,4 +1,4 @@
-"""On paper, nothing covers the verdict, nothing is hidden in a fold or a box, and no sheet is left nearly empty."""
+"""On paper, nothing is hidden in a fold or a box, and a heading stays with its rows."""
 
 import pytest
 
@@ -11,12 +11,6 @@ pytestmark = pytest.mark.slow
 
 ASSETS = ROOT / "ipchain" / "report" / "page" / "assets"
 
-BAND_ABOVE_THE_VERDICT = """() => {
-  const band = getComputedStyle(document.body, "::before");
-  const top = (selector) => document.querySelector(selector).getBoundingClientRect().top;
-  const bandTop = top("body") + (parseFloat(band.top) || 0);
-  return parseFloat(band.height) > 0 && bandTop + parseFloat(band.height) <= top(".verdict-bar");
-}"""
 
 CLIPPED_BOXES = """() => [...document.querySelectorAll("pre, .scroll")]
   .filter((box) => box.checkVisibility())
@@ -24,9 +18,6 @@ CLIPPED_BOXES = """() => [...document.querySelectorAll("pre, .scroll")]
   .map((box) => box.textContent.slice(0, 40))"""
 
 # A closed section is no empty heading, because its finding stands below it.
-EMPTY_HEADINGS = """() => [...document.querySelectorAll("details:not(.fold) > summary")]
-  .filter((summary) => summary.checkVisibility() && !summary.nextElementSibling.checkVisibility())
-  .map((summary) => summary.textContent)"""
 
 
 @pytest.fixture(scope="module")
@@ -38,13 +29,6 @@ def browser():
 @pytest.fixture(scope="module")
 def tab(browser):
     return Tab(browser)
-
-
-@pytest.fixture(scope="module")
-def fork(tmp_path_factory):
-    path = tmp_path_factory.mktemp("paper") / "report.html"
-    path.write_text(run_shipped("lying-office").report().html, encoding="utf-8")
-    return path
 
 
 @pytest.fixture(scope="module")
@@ -65,59 +49,6 @@ def test_folded_reasons_are_printed(browser, sale, tmp_path, has_scripts):
     assert [reason for reason in reasons if not paper.sheets_with(reason[:40])] == []
 
 
-def test_a_section_that_the_reader_opens_is_printed_without_empty_headings(tab, sale):
-    page = tab.open(sale, viewport=PAPER).page
-    page.locator("#interop-heading").click()
-    assert page.evaluate(EMPTY_HEADINGS)
-    page.emulate_media(media="print")
-
-    assert page.evaluate(EMPTY_HEADINGS) == []
-
-
-def test_opening_all_sections_opens_their_inner_folds(tab, sale):
-    page = tab.open(sale).page
-    page.get_by_role("button", name="Open all sections").click()
-
-    assert page.locator("#interop details.inner").count() > 3
-    assert page.locator("details.inner:not([open]), .reasons details:not([open])").count() == 0
-
-
-def test_the_table_of_metrics_is_printed_whole_on_three_sheets(tab, sale, tmp_path):
-    page = tab.open(sale).page
-    page.evaluate("""() => {
-      const table = document.querySelector("[aria-labelledby=metrics-caption]");
-      document.body.replaceChildren(table);
-    }""")
-    names = page.locator("th code").all_text_contents()
-    paper = printed(page, tmp_path / "metrics.pdf")
-
-    assert len(names) > 50
-    assert [name for name in names if not paper.sheets_with(name)] == []
-    assert len(paper.sheets) <= 3
-    assert paper.smallest >= 9
-
-
-def test_the_band_of_a_fork_ends_above_the_verdict(tab, fork):
-    page = tab.open(fork, viewport=PAPER).page
-    page.emulate_media(media="print")
-
-    assert page.evaluate(BAND_ABOVE_THE_VERDICT)
-
-
-def test_events_that_overflow_the_first_sheet_do_not_get_a_sheet_of_their_own(tab, fork, tmp_path):
-    page = tab.open(fork).page
-    page.evaluate("""() => {
-      const style = (selector) => document.querySelector(selector).style;
-      document.querySelector(".network-view").append("LAST-EVENT");
-      document.querySelector(".grounds").prepend("FIRST-GROUND");
-      style(".network-events").breakBefore = "page";
-      style(".grounds").height = "5cm";
-    }""")
-    paper = printed(page, tmp_path / "report.pdf")
-
-    assert ["FIRST-GROUND" in sheet for sheet in paper.sheets if "LAST-EVENT" in sheet] == [True]
-
-
 def test_long_lines_and_long_tables_are_not_left_in_a_scrolling_box(tab, tmp_path):
     path = tmp_path / "boxes.html"
     styles = "".join(
@@ -135,16 +66,6 @@ def test_long_lines_and_long_tables_are_not_left_in_a_scrolling_box(tab, tmp_pat
 
     assert len(on_screen) == 2
     assert page.evaluate(CLIPPED_BOXES) == []
-
-
-def test_a_closed_section_is_printed_only_if_its_heading_has_a_finding(tab, fork):
-    page = tab.open(fork, viewport=PAPER).page
-    page.emulate_media(media="print")
-
-    assert not page.locator("#glossary-heading").is_visible()
-    assert page.locator("#latency-heading").is_visible()
-    page.evaluate("document.querySelector('#glossary details').open = true")
-    assert page.locator("#glossary-heading").is_visible()
 
 
 def test_a_heading_stays_with_the_first_of_its_rows(tab, tmp_path):

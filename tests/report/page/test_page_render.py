@@ -68,6 +68,7 @@ def outline(request):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 def test_every_element_is_closed_where_it_was_opened(outline):
     assert outline.torn == []
     assert outline.open == []
@@ -147,6 +148,7 @@ def test_the_longest_page_is_smaller_than_a_megabyte(name, language):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("language", ["en", "zh"])
 def test_the_same_run_makes_the_same_bytes_also_by_way_of_its_file(language):
     made = collect_run_data(result())
@@ -254,6 +256,7 @@ def test_the_window_of_messages_has_a_length_also_for_what_failed_at_the_very_en
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("language", "told"), [("en", "takes 0.003 s more"), ("zh", "核验另需 0.003 秒")])
 def test_what_a_message_costs_beside_its_way_is_told_where_the_scenario_gives_it(language, told):
     shown = dossier("holding")

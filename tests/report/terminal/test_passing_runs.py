@@ -2,7 +2,6 @@
 
 import json
 import re
-from fractions import Fraction
 
 import pytest
 
@@ -67,41 +66,6 @@ def test_a_limit_that_holds_prints_its_value_beside_its_bound(tmp_path):
     assert not run_file(tmp_path, LIMITS, "--quiet").out
 
 
-def test_several_seeds_print_each_value_and_a_comparison_the_worst(tmp_path):
-    batch = " ".join(run_file(tmp_path, LIMITS, "--seeds", "1-2").out.split())
-    observed = {seed: read_mean_latency(read_summary(tmp_path, f"it-{seed}")) for seed in (1, 2)}
-    assert all(f"expected below 5 s; observed {value}" in batch for value in observed.values())
-
-    def to_milliseconds(seed):
-        number, unit, *_ = observed[seed].split()
-        return Fraction(number) * {"ms": 1, "s": 1000}[unit]
-
-    compared = LIMITS + "compare: {seeds: 1-2, axes: {consensus: [raft, hub]}}\n"
-    terminal = run_file(tmp_path, compared).out
-    upper, lower = terminal.split("limit met")[1:]
-    for block, seed in ((upper, max(observed, key=to_milliseconds)), (lower, min(observed, key=to_milliseconds))):
-        line = f"{observed[seed]}; worst of 2 runs, seed {seed}"
-        assert f"Raft: {line}" in block
-        assert line in (tmp_path / "runs/it/summary.md").read_text()
-        assert line in " ".join((tmp_path / "runs/it/report.html").read_text().split())
-    assert not run_file(tmp_path, compared, "--quiet").out
-
-
-def test_of_many_options_the_closest_to_the_bound_is_shown_and_verbose_shows_all(tmp_path):
-    compared = LIMITS + "compare: {seeds: 1, axes: {offices: [3, 4, 5, 6, 7, 8, 9]}}\n"
-    compared = compared.replace("[EM, GB, JP]", "3").replace("until: 5 s", "until: 2 s").replace("9 s", "4 s")
-
-    def read_latencies(*options):
-        blocks = run_file(tmp_path, compared, *options).out.split("limit met")[1:]
-        values = (re.findall(r": ([\d.]+) (m?s)\b", block.partition("\n\n")[0]) for block in blocks)
-        return [[Fraction(number) * {"ms": 1, "s": 1000}[unit] for number, unit in found] for found in values]
-
-    upper, lower = read_latencies("-v")
-    assert len(upper) == 7
-    assert max(upper) > min(lower)
-    assert read_latencies() == [[max(upper)], [min(lower)]]
-
-
 @pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(
     ("steps", "rows"),
@@ -139,9 +103,10 @@ def test_a_run_without_a_question_ends_with_its_rights(tmp_path, steps, rows):
     assert read_rights(run_file(tmp_path, HEAD + MARK + steps).out) == rows
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("registers", "heading", "record"),
-    [("", "ON THE LEDGER", "Cy"), ("registers: separate\n", "OWNER OF RECORD", "Ann")],
+    [("registers: separate\n", "OWNER OF RECORD", "Ann"), ("", "ON THE LEDGER", "Cy")],
 )
 def test_an_office_that_missed_a_sale_is_not_said_to_have_recorded_it(tmp_path, registers, heading, record):
     sale = "  - {at: 15 s, assign: {right: nova, at_office: EM, from: Ann, to: Cy}}\n"

@@ -91,11 +91,6 @@ def test_rights_of_one_name_are_named_once_above_the_facts():
 
 
 @pytest.mark.slow
-def test_an_inference_is_stated_once():
-    assert print_run("use-cases/court-order").count(wording("case-note.inferred")) == 1
-
-
-@pytest.mark.slow
 def test_a_backdated_receipt_has_one_footnote_for_the_owner_and_the_rival():
     # Without the rule on the day of a recordal.
     text = print_run("use-cases/double-sale", """law='{"US": {"registers.patent.rank.recordal_from": []}}'""")

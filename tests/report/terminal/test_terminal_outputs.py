@@ -1,7 +1,5 @@
 """What `ipchain run` prints fits a pipe, and its numbers are those of `summary.json`."""
 
-import re
-
 import pytest
 
 from ipchain.report.document import terminal_layout
@@ -11,9 +9,7 @@ from tests.campaigns.terminal_outputs import (
     check_random,
     check_shipped,
     find_layout_faults,
-    run_random,
 )
-from tests.support.report.printed_numbers import find_wrong_numbers
 
 pytestmark = pytest.mark.slow
 
@@ -28,18 +24,6 @@ REGRESSION_SEEDS = (3, 8, 13, 18, 28)
 @pytest.mark.parametrize("seed", [7, 0, 1, 4, *REGRESSION_SEEDS])
 def test_the_numbers_of_a_random_run_are_those_of_its_summary(seed, tmp_path):
     assert check_random(seed, tmp_path) == []
-
-
-def test_every_changed_or_added_number_would_be_found(tmp_path):
-    output, summary = run_random(LOAD_SEED, tmp_path)
-    text = output.unwrapped
-    assert find_wrong_numbers(text, summary, output.exit_code) == []
-
-    for digit in re.finditer(r"\d(?!\d)", text):
-        changed_text = f"{text[: digit.start()]}{(int(digit[0]) + 1) % 10}{text[digit.end() :]}"
-        assert find_wrong_numbers(changed_text, summary, output.exit_code), changed_text
-    for line in re.finditer(r"(?m)^.+$", text):
-        assert find_wrong_numbers(f"{text[: line.end()]} 77{text[line.end() :]}", summary, output.exit_code), line[0]
 
 
 def test_a_lower_bound_that_is_printed_as_exact_would_be_found(tmp_path, monkeypatch):

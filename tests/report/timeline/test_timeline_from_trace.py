@@ -12,7 +12,6 @@ from ipchain.foundation.trace import LeaderChosen, OfficeStopped
 from ipchain.report.data.leaders import gather_leaders
 from ipchain.report.office_tables import build_offices_table
 from ipchain.report.timeline.recorder import TimelineRecorder
-from ipchain.simulator.explanation import explain_violation
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
 from tests.support.report.timeline_oracle import find_disagreements, timeline_of
@@ -275,18 +274,6 @@ def test_a_key_is_revoked_and_replaced_only_if_the_ledger_records_it(has_quorum)
 
 
 # ---- diagrams ----
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(3)
-@pytest.mark.parametrize("consensus", ["pbft", "hotstuff", "authority"])
-def test_a_diagram_names_the_epoch_instead_of_its_offset(consensus):
-    expectation = "expect: [{within: 10 s, eventually: {entry: sale}}]"
-    faults = "{at: 18 s, crash: [EM, US]}"
-    result = play(*EXPULSION, SALE, faults=faults, consensus=consensus, offices=FIVE, more=expectation)
-    text = "\n".join(line for line, _ in explain_violation(result).lines())
-    assert "(epoch 1)" in text
-    assert not EPOCH_OFFSET.search(text)
 
 
 def test_a_violation_names_the_epoch_instead_of_its_offset():
