@@ -51,7 +51,7 @@ def list_warnings(offices, *steps, more=""):
 
 
 @pytest.mark.sampled(11)
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(9)
 @pytest.mark.parametrize("kind", FEE_KINDS)
 @pytest.mark.parametrize("office", ["CN", "JP", "KR"])
 def test_a_right_whose_fees_are_paid_in_time_is_in_force(office, kind):
@@ -65,7 +65,7 @@ def test_a_right_whose_fees_are_paid_in_time_is_in_force(office, kind):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize("kind", FEE_KINDS)
 @pytest.mark.parametrize("office", ["CN", "JP", "KR"])
 def test_a_right_whose_fees_are_not_paid_ends(office, kind):
@@ -75,7 +75,7 @@ def test_a_right_whose_fees_are_not_paid_ends(office, kind):
 
 
 @pytest.mark.sampled(7)
-@pytest.mark.sampled_in_ci(2)
+@pytest.mark.sampled_in_ci(6)
 @pytest.mark.parametrize(
     ("office", "kind", "source"),
     [
@@ -156,7 +156,7 @@ def test_other_renewals_and_payments_get_no_such_warning(offices, steps):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(
     ("office", "kind", "last_day", "day_after"),
     [

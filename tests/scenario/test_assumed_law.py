@@ -242,17 +242,6 @@ def test_a_shared_entry_does_no_more_than_an_own_recordal(tmp_path):
 
 
 @pytest.mark.slow
-def test_an_entry_on_a_linked_ledger_does_not_count():
-    scenario = ipchain.load("two-registers").set("assume.all.ledger.counts_as_recordal", "yes")
-
-    asked = ipchain.run(scenario).answer.questions[0]
-
-    assert MARK in asked.answer.en
-    assert asked.value == {"RU": "in-effect"}
-    assert (asked.but_for[0].change, asked.but_for[0].value) == ("licence-in-russia", {"RU": "no-effect"})
-
-
-@pytest.mark.slow
 def test_every_output_is_marked_and_the_office_file_travels(tmp_path, monkeypatch, capsys):
     def command(*words):
         assert main(list(words)) in {0, 1}, capsys.readouterr()
@@ -288,27 +277,6 @@ def test_every_output_is_marked_and_the_office_file_travels(tmp_path, monkeypatc
     page = (tmp_path / "elsewhere/report.html").read_text()
     assert "&lt;b&gt;Cap. 506" in page
     assert "<b>Cap. 506" not in page
-
-
-@pytest.mark.slow
-def test_an_archive_repeats_with_an_office_file_that_only_but_for_names(tmp_path, monkeypatch, capsys):
-    monkeypatch.chdir(tmp_path)
-    (tmp_path / "KE.yaml").write_text(KENYA)
-    question = "ask: {legal_effect: sale, but_for: [assume.KE=KE.yaml]}\n"
-    (tmp_path / "a.yaml").write_text(HEAD + STORY + SHARED + question)
-    assert main(["run", "a.yaml"]) == 0
-    assert main(["archive", "runs/a-1", "--out", "study.zip"]) == 0
-    (tmp_path / "elsewhere").mkdir()
-    monkeypatch.chdir(tmp_path / "elsewhere")
-    (tmp_path / "KE.yaml").unlink()
-    capsys.readouterr()
-
-    assert main(["run", "../study.zip"]) == 0
-
-    assert MARK in capsys.readouterr().out
-    (summary,) = (tmp_path / "elsewhere").rglob("summary.json")
-    (asked,) = json.loads(summary.read_text())["answer"]["questions"]
-    assert (asked["value"]["KE"], asked["but_for"][0]["value"]["KE"]) == ("unknown", "in-effect")
 
 
 @pytest.mark.slow

@@ -94,7 +94,7 @@ def test_a_case_is_complete_and_gets_its_answer(result, capsys):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(29)
+@pytest.mark.sampled_in_ci(116)
 def test_no_output_of_a_case_contradicts_the_answer(result):
     if not any(step.right for step in result.scenario.value.whole.steps):
         pytest.skip("it names no right")

@@ -48,7 +48,7 @@ def test_the_check_finds_a_planted_fault(citation):
     assert find_faults(citation)
 
 
-@pytest.mark.sampled_in_ci(7)
+@pytest.mark.sampled_in_ci(14)
 @pytest.mark.parametrize("edition", [pytest.param(edition, marks=pytest.mark.slow) for edition in EDITIONS])
 def test_no_fact_is_cited_by_a_page_name_or_twice(edition):
     faults = {}
@@ -168,6 +168,7 @@ def test_an_inferred_rule_is_marked_once_beside_its_article(verified, inferred, 
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("office", list_offices_with_file())
 def test_explain_calls_each_inferred_fact_inferred_once_and_no_other(office):
     facts = _read_installed_facts(office)

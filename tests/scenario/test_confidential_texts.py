@@ -83,6 +83,7 @@ def test_a_base_file_is_stored_without_its_text(tmp_path):
 
 
 @pytest.mark.sampled(16)
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     "written",
     [

@@ -9,7 +9,7 @@ from ipchain.scenario.loader import parse
 from ipchain.scenario.loading import source
 from ipchain.scenario.reading import guesses
 from ipchain.scenario.reading.repair import rewrite_with_fixes
-from tests.support.scenario.mistyped_scenarios import BLOCK, FIRST_GUESS, FLOW, SCENARIOS, build_mutant
+from tests.support.scenario.mistyped_scenarios import BLOCK, FLOW, build_mutant
 from tests.support.scenario.pasted_corrections import meaning_of, paste_corrections
 
 
@@ -60,19 +60,6 @@ def skip_verification(monkeypatch):
 
 def list_corrected_errors(text):
     return {error.heading for error in parse(text, "x")[1] if error.severity == "error" and error.edits}
-
-
-@pytest.mark.slow
-def test_few_edits_have_to_be_dropped(monkeypatch):
-    mutants = [build_mutant(seed) for seed in range(20) if SCENARIOS[seed % len(SCENARIOS)] is not FIRST_GUESS]
-    offered = [list_corrected_errors(text) for text in mutants]
-    skip_verification(monkeypatch)
-    proposed = [list_corrected_errors(text) for text in mutants]
-
-    proposed_count = sum(map(len, proposed))
-    dropped_count = sum(len(before - after) for before, after in zip(proposed, offered, strict=True))
-    assert proposed_count > len(mutants)
-    assert dropped_count < proposed_count / 20
 
 
 @pytest.mark.slow

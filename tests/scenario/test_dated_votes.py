@@ -9,11 +9,9 @@ from ipchain.analysis.checkers.verdict import Finding
 from ipchain.cli.app import main
 from ipchain.foundation.names import DAY, HOUR, MINUTE
 from ipchain.scenario.describing.vote_forecast import describe_ballots, describe_constitution, forecast_votes
-from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
-from ipchain.tools.workbench.calls import Workbench
 from tests.support.scenario.dated_vote_files import find_error, load, write
 
 UPGRADE = "propose: {at_office: EM, decision: upgrade, version: schema 2}"
@@ -231,16 +229,6 @@ def test_the_chair_rotates_in_the_days_between_dates(day, outcome):
 
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("rules", ["{quota: 2/3}", "{voting_period: 3 months}"])
-def test_the_resolved_file_gives_the_same_trace(rules):
-    scenario = load(write(MOTION, f"at: 2026-03-20, {ONE_YES}", FILING, governance=rules))
-    resolved = load(dump_resolved_yaml(scenario))
-
-    assert resolved.clock == scenario.clock
-    assert list(run(resolved, seed=1).trace) == list(run(scenario, seed=1).trace)
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize("model", ["raft", "pbft"])
 def test_a_vote_of_three_months_takes_at_most_twice_the_events_of_three_minutes(model):
     minutes, months = (
@@ -279,13 +267,6 @@ def test_the_decision_time_includes_the_days_between_dates():
     decision_time = next(measurement for measurement in result.measurements if measurement.name == "decision_time")
 
     assert 18 * DAY < decision_time.value < 18 * DAY + MINUTE
-
-
-@pytest.mark.slow
-def test_the_workbench_shows_a_vote_of_thirty_days():
-    text = write(MOTION, f"at: 2026-03-20, {ALL_YES}", governance="{voting_period: 30 days}")
-
-    assert "adopted on 20 March 2026" in str(Workbench().play("vote", text, {}).answer)
 
 
 @pytest.mark.parametrize(

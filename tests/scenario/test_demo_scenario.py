@@ -19,7 +19,7 @@ def result():
     return ipchain.run("tour")
 
 
-@pytest.mark.sampled_in_ci(7)
+@pytest.mark.sampled_in_ci(14)
 @pytest.mark.parametrize("seed", range(1, 6))
 @pytest.mark.parametrize("model", ["pbft", "raft"])
 def test_the_demo_holds_with_one_leader_change_under_any_seed(model, seed):

@@ -159,6 +159,7 @@ expect:
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("edition", "language", "said"),
     [

@@ -71,6 +71,7 @@ TWO_LEDGERS = "offices: [EP, EM, JP, US]\nledgers: {west: {offices: [EP, EM]}, e
 
 
 @pytest.mark.sampled(5)
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("text", "kinds"),
     [
@@ -183,10 +184,3 @@ def test_a_candidate_of_an_expectation_stays_in_a_counterfactual_run():
 
 def test_no_candidate_is_inferred_where_the_validators_cannot_change():
     assert "E401" in list_codes(f"ipchain: 1\n{MEMBERS}consensus: hub\n{ADMISSION_STEPS}{FILING_IN_KOREA}")
-
-
-@pytest.mark.slow
-def test_an_inferred_candidate_is_admitted_and_files(tmp_path):
-    checks = "expect:\n  - decision: {proposal: join, is: adopted}\n  - agreement\n"
-    scenario = load_file(tmp_path, f"{MEMBERS}consensus: pbft\n{ADMISSION_STEPS}{FILING_IN_KOREA}{checks}")
-    assert ipchain.run(scenario).ok

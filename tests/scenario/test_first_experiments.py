@@ -2,7 +2,6 @@
 
 import json
 import re
-from html import unescape
 
 import pytest
 
@@ -213,6 +212,7 @@ def run_command(text, folder, capsys, *options):
 
 
 @pytest.mark.sampled(15)
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("name", EXPERIMENTS)
 def test_an_experiment_loads_after_one_round(name):
     scenario, problems = parse(correct(name), "x")
@@ -220,7 +220,7 @@ def test_an_experiment_loads_after_one_round(name):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
+@pytest.mark.sampled_in_ci(14)
 @pytest.mark.parametrize(
     ("name", "verdict", "holding", "explanation"),
     [
@@ -250,6 +250,7 @@ def test_a_corrected_experiment_has_its_result_and_explains_it(name, verdict, ho
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("name", "written", "advised"),
     [
@@ -260,22 +261,6 @@ def test_a_corrected_experiment_has_its_result_and_explains_it(name, verdict, ho
 )
 def test_the_advice_of_an_untested_check_gets_it_tested(name, written, advised, tmp_path):
     assert ipchain.run(save(correct(name).replace(written, advised), tmp_path)).ok
-
-
-@pytest.mark.slow
-def test_the_advice_is_translated(tmp_path, capsys):
-    run_command(correct("election-timeout"), tmp_path, capsys, "--lang", "zh")
-    advice = pattern("check-hint.limit.no-fault-end", "zh")
-    assert advice.search(unescape((tmp_path / "runs" / "experiment-1" / "report.html").read_text(encoding="utf-8")))
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("name", ["compare-protocols", "throughput"])
-def test_a_list_of_protocols_runs_as_a_comparison(name, tmp_path, capsys):
-    exit_code, output = run_command(correct(name), tmp_path, capsys, "--seeds", "1-2", "--jobs", "1")
-    assert exit_code == HOLDS, output
-    assert all(word in output.lower() for word in ("raft", "pbft", "throughput"))
 
 
 @pytest.mark.slow

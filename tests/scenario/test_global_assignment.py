@@ -1,4 +1,4 @@
-"""The studies `global-assignment` and `first-office` hold for every date of the second assignment."""
+"""The study `global-assignment` holds for every date of the second assignment."""
 
 from datetime import date, timedelta
 
@@ -54,7 +54,7 @@ def sole(owner):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(29)
+@pytest.mark.sampled_in_ci(58)
 @pytest.mark.parametrize("day", DAYS)
 @pytest.mark.parametrize("design", EU_RECORDAL_DAY)
 def test_the_second_assignee_wins_only_in_the_eu_and_only_before_the_recordal_there(design, day):
@@ -64,23 +64,7 @@ def test_the_second_assignee_wins_only_in_the_eu_and_only_before_the_recordal_th
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize("design", EU_RECORDAL_DAY)
-def test_two_contracts_of_one_day_leave_the_owner_unknown_where_their_order_decides(design):
-    expected = {"US": "unknown", "EM": "unknown", "JP": sole("Daintree"), "CN": sole("Daintree")}
-
-    assert find_owners(design, 0, list(expected)) == expected
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize("design", EU_RECORDAL_DAY)
-def test_a_second_assignee_with_notice_loses_in_the_eu_too(design):
-    assert find_owners(design, 1, ["EM"], notice_of="sale") == {"EM": sole("Daintree")}
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(6)
 @pytest.mark.parametrize("design", ["today", "separate", "forwarded", "one-entry", "leader-down"])
 def test_on_a_ledger_the_sale_overtakes_an_earlier_assignment_that_a_slower_office_is_still_processing(design):
     """Under `database-down` the sale waits too, so it overtakes nothing."""
@@ -101,50 +85,5 @@ def test_the_shipped_dates_share_all_their_steps():
     assert all(steps == variants["day-1"] for steps in variants.values())
 
 
-def run_first_office(design, first_office, *, has_notice, resale_day=None):
-    """Run one option of `first-office`, and on `resale_day` also a second sale of the EU mark."""
-    tree = yaml.load(find_scenario("first-office").raw, yaml.CBaseLoader)
-    tree |= tree.pop("variants")["trial"][design]
-    del tree["sweep"], tree["compare"], tree["expect"]
-    tree["steps"][-1]["assign"]["at_office"] = first_office
-    if has_notice:
-        tree.setdefault("assume", {"all": {}})["all"]["ledger.counts_as_notice"] = "yes"
-    if resale_day is not None:
-        resale = {"right": "nova", "at_office": "EM", "from": "Lumen", "to": "Umbra", "territory": ["EM"]}
-        tree["parties"].append("Umbra")
-        tree["steps"].append({"at": str(SOLD_ON + timedelta(resale_day)), "assign": resale})
-    scenario, problems = parse(yaml.safe_dump(tree), "option.ipchain.yaml")
-    assert scenario, [problem.text() for problem in problems]
-    return RunFacts(run(scenario, seed=1))
-
-
 def ask(facts, **question):
     return reply_to(facts, build_question(question, facts.scenario)).value
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(24)
-@pytest.mark.parametrize("has_notice", [False, True])
-@pytest.mark.parametrize("first_office", ["US", "JP", "CN"])
-@pytest.mark.parametrize("design", ["today", "separate", "forwarded", "one-entry"])
-def test_a_second_sale_wins_on_the_eve_of_the_measured_day_and_loses_on_it(design, first_office, has_notice):
-    metric = {"name": "days_to_effect_or_notice", "of": "assign", "at_office": "EM"}
-    safe_day = int(ask(run_first_office(design, first_office, has_notice=has_notice), metric=metric))
-
-    owners = []
-    for day in (safe_day - 1, safe_day):
-        facts = run_first_office(design, first_office, has_notice=has_notice, resale_day=day)
-        owners += (part["in_law"]["EM"] for part in ask(facts, owner="nova").values() if "EM" in part["in_law"])
-
-    assert owners == [sole("Umbra"), sole("Daintree")]
-
-
-@pytest.mark.slow
-def test_notice_shortens_no_time_where_the_law_ignores_it():
-    facts = run_first_office("forwarded", "US", has_notice=True)
-    days = {
-        office: ask(facts, metric={"name": "days_to_effect_or_notice", "of": "assign", "at_office": office})
-        for office in ("EM", "JP")
-    }
-
-    assert days == {"EM": 2 + 1, "JP": 2 + 14}

@@ -101,7 +101,7 @@ def test_the_example_of_a_remedy_loads(scope, word, template):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("section", ["steps", "faults", "expect"])
+@pytest.mark.parametrize("section", [pytest.param("steps", marks=pytest.mark.broad), "faults", "expect"])
 def test_the_example_of_every_type_key_has_the_right_form(section):
     group = TOP_LEVEL_KEYS.find_key(section).shape.item_shape
     for key in group.keywords:

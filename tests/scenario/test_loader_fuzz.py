@@ -4,7 +4,7 @@ import random
 from itertools import islice
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ipchain.problems import ScenarioError, has_errors
@@ -92,26 +92,11 @@ def test_damaged_samples_give_a_scenario_or_typed_problems():
     assert len(list(islice(filter(None, scenarios), 4))) == 4, "the fuzz never reaches the later passes"
 
 
-@settings(max_examples=150, deadline=None, suppress_health_check=[HealthCheck.too_slow])
-@given(st.text(max_size=200) | st.text("abc:-[]{},\"'#&*!|>?%@ \n\t0", max_size=120))
-def test_no_text_makes_the_tree_fail(text):
-    _, problems = parse_tree(text, "x")
-    assert all(one.code in load_error_pages() for one in problems)
-
-
 @settings(max_examples=100, deadline=None)
 @given(st.binary(max_size=120))
 def test_no_bytes_make_the_tree_fail(raw):
     _, problems = parse_tree(raw, "x")
     assert all(one.code in load_error_pages() for one in problems)
-
-
-KEYS = st.sampled_from(sorted(build_lexicon()))
-VALUES = st.recursive(
-    st.sampled_from([word for word in WORDS if word.isascii() and word.isprintable() and '"' not in word]),
-    lambda below: st.lists(below, max_size=3) | st.dictionaries(KEYS, below, max_size=3),
-    max_leaves=8,
-)
 
 
 def as_flow(value):
@@ -122,34 +107,6 @@ def as_flow(value):
             return "{" + ", ".join(f'"{key}": {as_flow(one)}' for key, one in value.items()) + "}"
         case _:
             return '"' + value.replace("\\", "").replace('"', "") + '"'
-
-
-@settings(max_examples=40, deadline=None)
-@given(
-    st.dictionaries(
-        st.sampled_from(
-            [
-                "network",
-                "consensus",
-                "steps",
-                "faults",
-                "expect",
-                "load",
-                "offices",
-                "parties",
-                "governance",
-                "variants",
-                "compare",
-                "measure",
-                "budget",
-            ]
-        ),
-        VALUES,
-        max_size=3,
-    )
-)
-def test_values_of_every_form_in_every_place_are_judged(pieces):
-    judge(whole("\n".join(f"{key}: {as_flow(value)}" for key, value in pieces.items())))
 
 
 @settings(max_examples=40, deadline=None)

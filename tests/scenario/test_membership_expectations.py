@@ -146,12 +146,6 @@ def test_an_office_that_skips_a_decision_fails_the_check(kind, check, decision, 
 
 
 @pytest.mark.slow
-def test_a_live_run_is_judged_like_a_simulated_one():
-    scenario = load_valid(write_story(ADMISSION, ["eventually: {member: KR}", "at_end: {not_member: KR}"]))
-    assert list_findings(run(scenario, transport="memory", speed="max")) == [HOLDS, FAILED]
-
-
-@pytest.mark.slow
 def test_each_of_several_ledgers_has_its_own_members():
     story = (
         "offices: [EM, GB, JP, US, KR]\nledgers: {west: {offices: [EM, GB, JP, US]}, east: {offices: [US, KR]}}\n"

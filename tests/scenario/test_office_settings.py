@@ -68,6 +68,7 @@ def test_a_narrow_uplink_limits_only_its_office(loaded):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("general", "override"),
     [

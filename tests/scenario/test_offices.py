@@ -145,6 +145,7 @@ class TestEachFile:
         assert re.search("[\u4e00-\u9fff]", names["zh"])
 
     @pytest.mark.sampled(16)
+    @pytest.mark.sampled_in_ci(5)
     def test_its_time_zone_exists(self, code):
         require("time zones")
         assert load_profile(code).time_zone in available_timezones()

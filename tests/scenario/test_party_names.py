@@ -51,6 +51,7 @@ def fix(tmp_path):
     return fix_text
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(("seller", "buyer"), PAIRS)
 def test_a_declared_name_gets_no_warning_and_no_rewriting_and_survives_a_new_order(fix, seller, buyer):
     text = format_sale(seller, buyer)

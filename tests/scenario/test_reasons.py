@@ -40,6 +40,7 @@ def test_the_list_is_whole():
 
 
 @pytest.mark.sampled(32)
+@pytest.mark.sampled_in_ci(7)
 @pytest.mark.parametrize("code", sorted(PRINTED))
 def test_each_is_explained_with_its_sentences(code):
     told = explain(code)

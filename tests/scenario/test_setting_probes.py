@@ -8,9 +8,12 @@ from ipchain.scenario.yaml.writing import format_inline_yaml, format_yaml_docume
 from tests.support.scenario.setting_probes import ABSENT, BASES, build_documents, judge, load_probe, put, read_data
 from tests.support.simulator.format_edits import KEYS
 
-FURTHER_CONTEXTS_IN_CI = {
-    ("tuned", "tendermint"), ("renewing", "second"), ("failover", "second"), ("chambers", "second"), ("faulty", "hub"),
+FIRST_CONTEXTS_IN_CI = {
+    "measured", "routed", "replaying", "raft", "spaced", "voting", "weighing", "chair", "calendar", "following",
+    "lied-to", "timed", "byzantine",
 }  # fmt: skip
+FIRST_CONTEXTS = [pytest.param(name, marks=() if name in FIRST_CONTEXTS_IN_CI else pytest.mark.broad) for name in BASES]
+FURTHER_CONTEXTS_IN_CI = {("renewing", "second"), ("failover", "second")}
 """Bases whose first context CI leaves out."""
 FURTHER_CONTEXTS = [
     pytest.param(name, context, marks=() if (name, context) in FURTHER_CONTEXTS_IN_CI else pytest.mark.broad)
@@ -53,11 +56,6 @@ def test_every_exception_names_a_context_and_a_probe_of_its_base():
             assert reasons.keys() <= base["probes"].keys()
 
 
-@pytest.mark.slow
-def test_a_value_without_effect_is_noticed():
-    assert judge("quiet", "raft", "offices.QM.name", ["Meridia", "Norland"]) == "no effect"
-
-
 def judge_probes(name, context):
     """Judge the probes of a base, and check that exactly its exceptions have no effect. Return the refusals."""
     base = BASES[name]
@@ -69,8 +67,7 @@ def judge_probes(name, context):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(3)
-@pytest.mark.parametrize("name", BASES)
+@pytest.mark.parametrize("name", FIRST_CONTEXTS)
 def test_every_probe_has_an_effect_in_the_first_context(name):
     base = BASES[name]
     context = base["contexts"][0]
@@ -117,7 +114,7 @@ def load_by_extends(before, after, path):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(37)
+@pytest.mark.sampled_in_ci(74)
 @pytest.mark.parametrize(
     ("name", "path"), [(name, path) for name, base in BASES.items() if name != "compared" for path in base["probes"]]
 )

@@ -171,7 +171,7 @@ def check_consortium_file(scenario):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(23)
+@pytest.mark.sampled_in_ci(46)
 @pytest.mark.parametrize("name", SMALL_NAMES)
 def test_a_shipped_scenario_survives_being_written_out_also_under_pbft_and_for_a_consortium(name):
     scenario = load_shipped(name)
@@ -187,6 +187,7 @@ def test_a_shipped_scenario_survives_being_written_out_also_under_pbft_and_for_a
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("name", ["rights/cable-cut", "comparisons/two-stories"])
 def test_a_scenario_is_its_sample_in_another_spelling(name):
     sample = ROOT / "tests/scenario/inputs" / f"{name.rpartition('/')[2]}.ipchain.yaml"

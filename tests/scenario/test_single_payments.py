@@ -52,6 +52,7 @@ def find_error(offices, *steps, expect=""):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(
     ("office", "day"),
     [("GB", "2026-01-05"), ("DE", "2026-01-05"), ("CN", "2026-01-05"), ("JP", "2028-01-05"), ("US", "2029-06-01")],
@@ -94,6 +95,7 @@ def test_an_amount_without_the_surcharge_settles_the_next_fee():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("filing_terms", "payment_terms"), [("fees: played", ""), ("", "fees: played")])
 def test_a_played_fee_can_be_missed_and_the_patent_restored(filing_terms, payment_terms):
     steps = (*granted("GB", filing_terms), pay("2024-01-05", "GB", payment_terms))
@@ -104,6 +106,7 @@ def test_a_played_fee_can_be_missed_and_the_patent_restored(filing_terms, paymen
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("terms", "status"), [("", "in-force"), ("fees: played", "ceased")])
 def test_an_imported_patent_owes_later_fees_only_if_they_are_played(tmp_path, terms, status):
     (tmp_path / "patents.csv").write_text(REGISTER)
@@ -240,6 +243,7 @@ def write_outage(fault, since="2024-07-20", until="2024-09-02"):
 
 
 @pytest.mark.sampled(4)
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("dated_by", "faults", "is_refused"),
     [

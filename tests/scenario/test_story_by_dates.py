@@ -32,7 +32,7 @@ def play(text: str, tmp_path, **days: str):
     return result
 
 
-@pytest.mark.sampled_in_ci(7)
+@pytest.mark.sampled_in_ci(14)
 @pytest.mark.parametrize("model", ["hub", "pbft"])
 @pytest.mark.parametrize(
     "steps",
@@ -88,6 +88,7 @@ def last_day(tmp_path, written: str, *steps: str):
     return next(one for one in ipchain.run(path).verdicts if one.id == "day")
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("steps", "day"),
     [
@@ -102,6 +103,7 @@ def test_an_expectation_names_the_last_day_of_a_term_or_of_an_end(steps, day, tm
     assert last_day(tmp_path, day, *steps).finding is Finding.HOLDS
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("written", ["2036-01-12", "2036-01-14", "unknown", "2036-01-13, at_offices: [DE]"])
 def test_another_last_day_does_not_hold(written, tmp_path):
     assert last_day(tmp_path, written).finding is Finding.DOES_NOT_HOLD

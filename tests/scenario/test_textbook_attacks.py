@@ -78,6 +78,7 @@ def test_a_side_is_half_of_the_honest_validators_or_leaves_the_rest_a_quorum(cou
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("details", "behaviour"),
     [

@@ -11,7 +11,7 @@ from ipchain.simulator.runner import run
 pytestmark = pytest.mark.slow
 
 
-@pytest.fixture(scope="module", params=["raft", "pbft"])
+@pytest.fixture(scope="module", params=["pbft", pytest.param("raft", marks=pytest.mark.broad)])
 def played(request):
     scenario = load("two-votes", overrides=(f"consensus.protocol={request.param}",))
     return scenario, run(scenario)

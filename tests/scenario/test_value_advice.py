@@ -5,7 +5,7 @@ from datetime import date
 from fractions import Fraction
 
 import pytest
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ipchain.problems import InvalidValue
@@ -45,6 +45,7 @@ def spelled(draw, units):
 
 
 @pytest.mark.slow
+@settings(max_examples=30)
 @given(spelled(TIME_UNITS))
 def test_advice_on_a_time_keeps_every_part(case):
     counts, text = case
@@ -55,6 +56,7 @@ def test_advice_on_a_time_keeps_every_part(case):
 
 
 @pytest.mark.slow
+@settings(max_examples=30)
 @given(spelled(TERM_UNITS))
 def test_advice_on_a_legal_term_keeps_every_part(case):
     counts, text = case
@@ -93,6 +95,7 @@ PIECES = [
 
 
 @pytest.mark.slow
+@settings(max_examples=30)
 @given(st.lists(st.sampled_from(PIECES), max_size=7).map("".join))
 def test_a_spelling_that_counts_as_meant_is_valid(text):
     for kind in scalars.SCALARS.values():

@@ -52,6 +52,7 @@ def write_ledgers(west, east=""):
 # ---- variants -----------------------------------------------------------------------------------
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("section", "variant", "merged"),
     [
@@ -219,6 +220,7 @@ def test_a_shared_section_that_no_ledger_inherits_from_is_refused():
     assert refuse(f"{SIX}consensus: hub\n{write_ledgers('consensus: raft', 'consensus: authority')}").code == "E209"
 
 
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(
     "text",
     [

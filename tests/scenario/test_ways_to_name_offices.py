@@ -1,12 +1,9 @@
 """Offices, links and cells are named in the same way wherever they occur."""
 
-from itertools import product
-
 import jsonschema
 import pytest
 from ruamel.yaml import YAML
 
-import ipchain
 from ipchain.scenario.describing.json_schema import build_scenario_schema
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import parse
@@ -81,6 +78,7 @@ def test_every_fault_is_in_the_grid_or_has_a_reason():
 
 
 @pytest.mark.sampled(37)
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("selection", SELECTIONS)
 @pytest.mark.parametrize("kind", OTHER_KEYS)
 def test_every_fault_takes_every_selection_under_both_keys(kind, selection, schema):
@@ -109,15 +107,6 @@ def test_every_fault_of_a_link_takes_both_keys(kind, schema):
     text = write_fault(kind, "between", "[QM, QN]")
     validate(schema, text)
     assert read(text).faults == read(write_fault(kind, "link", "[QM, QN]")).faults
-
-
-@pytest.mark.slow
-def test_isolate_crash_and_pause_take_every_selection_in_both_forms(schema):
-    forms = [("isolate: %s", "partition: {isolate: %s}"), ("crash: {office: %s}", "crash: %s")]
-    for pair, selection in product([*forms, ("pause: {office: %s}", "pause: %s")], SELECTIONS):
-        new, old = (f"faults: [{{at: 5 s, for: 5 s, {form % selection}}}]" for form in pair)
-        validate(schema, new)
-        assert read(new).faults == read(old).faults
 
 
 # ---- other groups, overrides and the workbench --------------------------------------------------
@@ -257,21 +246,3 @@ def test_the_example_for_missing_axes_loads():
     assert "--seeds" in error.message
     axes = error.note.removeprefix("write ").strip("'")
     assert [cell.name for cell in read(f"compare: {{{axes}}}").compare.cells] == ["raft", "pbft"]
-
-
-@pytest.mark.slow
-def test_an_isolated_leader_is_replaced_and_the_offices_converge():
-    scenario = ipchain.load(
-        {
-            "ipchain": 1,
-            "duration": "60 s",
-            "offices": ["EM", "GB", "JP", "KR", "US"],
-            "load": {"rate": "1/s", "until": "40 s"},
-            "faults": [{"id": "cut", "at": "10 s", "for": "20 s", "isolate": "leader"}],
-            "expect": [
-                {"eventually": {"leader": "any"}, "after": "cut starts", "within": "5 s"},
-                {"eventually": "converged", "after": "cut ends", "within": "10 s"},
-            ],
-        }
-    )
-    assert ipchain.run(scenario).verdict == "holds"

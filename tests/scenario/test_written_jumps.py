@@ -55,6 +55,7 @@ def test_a_jump_cannot_be_kept_out_of_a_notice_period():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("motion", [MOTION, UNDATED_MOTION], ids=["dated", "undated"])
 @pytest.mark.parametrize(
     ("jumps", "governance", "status"),
@@ -112,6 +113,7 @@ def test_a_notice_period_needs_no_dates_beside_a_jump():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("governance", "is_late"), [("majority", False), (RULES, True), ("{voting_period: 90 days}", False)]
 )

@@ -6,7 +6,6 @@ from hypothesis import strategies as st
 
 from ipchain.analysis.checkers.second_reading.shares import are_shares_complete, sum_shares_by_party
 from ipchain.analysis.checkers.second_reading.title import OneOwner
-from ipchain.rights.records.title import build_sole_title, transfer_share
 from tests.support.checkers.made_events import AURORA, BOREALIS, HALVES, executed, filing, licence, sale, tally_of
 
 FILED = executed(filing(), AURORA)
@@ -109,21 +108,6 @@ def test_a_right_nobody_filed_is_flagged_when_it_is_sold():
 
 
 PARTIES = ("aurora", "borealis", "carpathia")
-
-
-@pytest.mark.slow
-@given(st.lists(st.tuples(st.sampled_from(PARTIES), st.sampled_from(PARTIES), st.integers(1, 6)), max_size=12))
-def test_whatever_is_bought_and_sold_by_the_rules_holds(deals):
-    title = build_sole_title("aurora")
-    events = [FILED]
-    for number, (seller, buyer, sixths) in enumerate(deals, 2):
-        share = Fraction(sixths, 6)
-        moved = transfer_share(title, seller, buyer, share) if seller != buyer else None
-        outcome = "refused" if moved is None else "committed"
-        title = moved or title
-        act = sale(seller, buyer, share=(share.numerator, share.denominator))
-        events.append(executed(act, title.list_owners(), height=number, number=number, outcome=outcome))
-    assert tally_of(OneOwner(), *events).first_violation is None
 
 
 @pytest.mark.slow

@@ -108,6 +108,7 @@ def test_the_oracle_finds_a_wrong_ruling_on_a_contract(module, function, wrong_r
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("mutant", "steps", "settings"),
     [

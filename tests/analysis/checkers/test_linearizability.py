@@ -132,6 +132,7 @@ def made_in_order(chance, size, *, clients=6):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(6)
 @pytest.mark.parametrize("seed", range(12))
 def test_a_long_history_made_in_order_is_found_so_and_one_old_answer_spoils_it(seed):
     """Each value is written once, so reading it after a later write has returned is a stale read."""

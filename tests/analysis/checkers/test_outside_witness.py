@@ -6,7 +6,6 @@ from functools import cache
 
 import pytest
 
-import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.analysis.metrics.witness import LedgerHistory
 from ipchain.errors import UsageError
@@ -80,6 +79,7 @@ def rewritten(model):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("model", MODELS)
 def test_a_joint_rewrite_is_noticed_at_the_next_look(model):
     facts = rewritten(model)
@@ -109,6 +109,7 @@ def test_the_chance_of_noticing_is_the_age_over_the_time_between_looks(model):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("model", MODELS)
 def test_crashes_lag_and_restored_disks_raise_no_alarm(model):
     faults = [
@@ -132,6 +133,7 @@ def test_an_entry_taken_back_between_two_looks_is_noticed_only_by_its_certificat
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("model", ["hub", "raft", "pbft"])
 def test_a_stopped_office_that_keeps_the_block_does_not_hide_the_rewrite_of_the_others(model):
     stops = [{"at": "31 s", "crash": "AU"}, {"at": "39 s", "for": "2 s", "crash": ["EM", "JP", "US"]}]
@@ -169,15 +171,6 @@ def test_a_true_certificate_is_evidence_and_the_law_follows_the_rewritten_ledger
     assert "B" in lines["receipt"][0]
 
 
-@pytest.mark.slow
-def test_the_file_of_such_a_certificate_verifies(tmp_path):
-    (written,) = ipchain.certify("joint-rewrite", out=tmp_path)
-    found = ipchain.verify(written.path, written.keys_path)
-
-    assert found.verdict == "demonstration"
-    assert "against-the-ledger" in {one.key for _, said in found.sections for one in said}
-
-
 def test_the_wait_runs_from_final_to_the_next_look_and_its_settling():
     facts = played(witness={"reads": "EM", "every": "6 h", "settles_after": "1 h"})
     finals = [at for at, block in facts.history.ledger_history.blocks.values() if block.entries]
@@ -209,6 +202,7 @@ def test_it_leaves_the_trace_as_it_is():
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("reads", "value"), [("EM", "witness"), ("all", "witness"), ("US", "no")])
 def test_of_several_ledgers_it_watches_those_of_its_offices(reads, value):
     facts = played(

@@ -27,6 +27,7 @@ def run(consensus="model: raft, first_leader: QM", fault="crash: leader", check=
     return ipchain.run(ipchain.load_text(SCENARIO.format(consensus=consensus, fault=fault, check=check)))
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("model", "word"), [("raft", "term"), ("pbft", "view")])
 def test_a_late_election_is_shown_from_the_crash_past_the_deadline_to_the_new_leader(model, word):
     result = run(f"model: {model}, first_leader: QM")

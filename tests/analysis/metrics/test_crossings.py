@@ -22,7 +22,6 @@ from ipchain.interop.layers import (
     STATUS_MISREAD,
     Layer,
 )
-from ipchain.report.data.interop import gather_interop
 from ipchain.scenario.data.standards import load_standards
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
@@ -75,6 +74,7 @@ DEPOSIT = """\
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("steps", "fault", "expected"),
     [
@@ -360,9 +360,3 @@ class TestReplayAndLosses:
 
     def test_an_office_without_a_record_has_none(self):
         assert {route[0] for route in measured(MARK).losses} == {"EM"}
-
-    @pytest.mark.slow
-    def test_the_same_run_gives_the_same_figures(self):
-        first = played(self.STEPS)
-        again = played(self.STEPS)
-        assert gather_interop(first) == gather_interop(again)

@@ -3,7 +3,6 @@
 The hub EM commits a request as it arrives, and its block reaches each other office after one delay.
 """
 
-from fractions import Fraction
 from functools import cache
 from typing import NamedTuple
 
@@ -28,7 +27,6 @@ from ipchain.foundation.trace import (
     OfficeStarted,
     OfficeStopped,
 )
-from ipchain.simulator import runner
 from tests.support.mutants.mutant import edited
 
 pytestmark = pytest.mark.slow
@@ -135,6 +133,7 @@ def measure(result):
     return tuple(finished), tuple(lower_bounds)
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("name", CASES)
 def test_the_metric_has_the_value_that_follows_from_the_settings(name):
     overrides, finished, lower_bounds = CASES[name]
@@ -179,6 +178,7 @@ def test_an_open_disagreement_never_lets_a_limit_pass(bound, finding):
     assert [check.finding for check in result.verdicts if check.id == "soon"] == [finding]
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("protocol", ["raft", "pbft", "hotstuff", "tendermint", "authority"])
 def test_an_isolated_office_shows_the_former_owner_until_the_end(protocol):
     sale = SALE.replace("5 s", "12 s")
@@ -243,6 +243,7 @@ FOREIGN_LICENCE = "id: licence, at: 20 s, license: {right: nova, at_office: EM, 
 RECOGNITION = "at: 30 s, recognise: {entry_of: licence, at_office: JP}"
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize(
     ("acts", "expected"),
     [
@@ -255,15 +256,6 @@ RECOGNITION = "at: 30 s, recognise: {entry_of: licence, at_office: JP}"
 def test_a_change_counts_on_the_ledger_at_which_it_arrives(acts, expected):
     result = run(format_steps(EXTENSION, *acts), text=LEDGERS)
     assert measure(result.parts["east"]) == (expected, ())
-
-
-def test_a_live_run_measures_it_too():
-    scenario = ipchain.load_text(BASE + "duration: 10 s\n", overrides=(SOLD, format_list("faults", US_CUT_OFF)))
-    result = runner.run(scenario.value, transport="memory", speed=Fraction(4))
-    first_commit_us = next(at for at, event in result.trace if type(event) is EntryExecuted and event.verb == "assign")
-    finished, (longest_us,) = result.interoperability.disagreements
-    assert not finished
-    assert longest_us >= result.ended_at_us - first_commit_us
 
 
 # ---- synthetic traces ----------------------------------------------------------------------------

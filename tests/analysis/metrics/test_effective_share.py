@@ -23,7 +23,8 @@ def draw_opening(seed, step_count=OPENING_STEPS):
 @pytest.mark.parametrize(
     ("seed", "step_count"),
     [
-        *((seed, OPENING_STEPS) for seed in (6, 7, 38)),
+        (7, OPENING_STEPS),
+        *(pytest.param(seed, OPENING_STEPS, marks=pytest.mark.broad) for seed in (6, 38)),
         # These stories once differed.
         *(
             pytest.param(seed, None, marks=pytest.mark.broad)

@@ -9,7 +9,7 @@ from tests.campaigns import healthy_runs
 pytestmark = pytest.mark.slow
 
 
-@pytest.mark.sampled_in_ci(7)
+@pytest.mark.sampled_in_ci(28)
 @pytest.mark.parametrize("seed", range(60))
 def test_a_healthy_run_has_no_downtime_and_nothing_stuck(seed):
     failures, _ = healthy_runs.judge(seed)

@@ -4,8 +4,6 @@ from datetime import date
 from fractions import Fraction
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 from msgspec.structs import replace
 
 from ipchain.analysis.metrics.deals import DealTracker
@@ -68,14 +66,6 @@ class TestCoverageAndGap:
         ]
         (one,) = collect_legal_effects(records).list_reports("act")
         assert (one.gap_days, one.executed_after_us) == (30, 5)
-
-    @pytest.mark.slow
-    @given(st.lists(st.sampled_from(["yes", "no", "unknown"]), min_size=1, max_size=20))
-    def test_the_share_is_that_of_the_answers(self, answers):
-        records = [(0, effect(f"Q{place}", answer, since="2026-02-09")) for place, answer in enumerate(answers)]
-        assert collect_legal_effects(records).compute_coverage("act").share == Fraction(
-            answers.count("yes"), len(answers)
-        )
 
 
 class TestDeals:

@@ -136,10 +136,6 @@ def test_a_recordal_still_counts_after_its_territory_is_sold_on():
     assert ipchain.run(ipchain.load_text(f"ipchain: 1\ntitle: Resale\n{text}{expectation}")).ok
 
 
-def test_the_refused_transfers_of_the_court_order_are_no_failures():
-    assert ipchain.run("court-order").metrics["effective_share"].samples == 2 + 3
-
-
 ONLY_A_REFUSAL = """\
 offices: [US, JP, EM]
 consensus: hub

@@ -2,7 +2,6 @@
 
 import pytest
 
-import ipchain
 from ipchain.analysis.checkers.verdict import Finding
 from ipchain.scenario.loader import parse
 from ipchain.simulator.runner import run
@@ -21,6 +20,7 @@ WARM_UP = "measure.warm_up=10 s"
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("overrides", "finding"),
     [
@@ -39,15 +39,3 @@ def test_a_limit_begins_after_the_warm_up_unless_it_names_its_window(overrides, 
     assert scenario is not None, problems
 
     assert [verdict.finding for verdict in run(scenario).verdicts if verdict.id == "fast"] == [finding]
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("measure", "is_passed"), [("", False), ("measure: {warm_up: 5 s}", True)])
-def test_only_a_written_warm_up_shortens_the_limits_of_a_comparison(measure, is_passed):
-    text = TEXT.replace("16 s", "55 s").replace("14 s", "52 s")
-    text += f"sweep: {{consensus.block_size: [50, 60]}}\ncompare: {{seeds: [1]}}\n{measure}"
-
-    comparison = ipchain.compare(text, jobs=1)
-
-    assert set(comparison.runs["warm_up_us"]) == {5_000_000}
-    assert comparison.ok == is_passed

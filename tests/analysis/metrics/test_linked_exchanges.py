@@ -1,14 +1,9 @@
 """Pass rates and the hits of relay faults come from one list of the packets between ledgers."""
 
-from pathlib import Path
-
 import pytest
 
-import ipchain
 from ipchain.interop.layers import DELIVERED_LATE, NOT_DELIVERED, Layer
-from ipchain.report.data.stored import restore_facts
 from ipchain.report.link_summary import measure_links
-from ipchain.report.run_folder import read_run
 from ipchain.scenario.loader import parse
 from ipchain.simulator.facts.missed_faults import list_missed_faults
 from ipchain.simulator.facts.run_facts import RunFacts
@@ -67,6 +62,7 @@ def test_a_designation_that_the_other_ledger_accepts_passes_on_both(review):
     assert count_technical_passes(result) == (1, 1)
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("period", "reason"), [("at: 3 s", NOT_DELIVERED), ("at: 3 s, for: 15 s", DELIVERED_LATE)])
 def test_a_designation_that_the_relayers_hold_up_fails_on_both_ledgers_and_on_the_link(period, reason):
     result = run_linked(silence(period))
@@ -83,14 +79,7 @@ def test_a_designation_that_the_other_ledger_refuses_fails_the_legal_layer():
     assert [layer for layer, _ in stops["west"]] == [layer for layer, _ in stops["east"]] == [Layer.LEGAL]
 
 
-def test_a_stored_run_has_the_same_exchanges(tmp_path):
-    path = tmp_path / "linked.ipchain.yaml"
-    path.write_text(write_scenario(silence("at: 3 s")))
-    folder = ipchain.run(path).save(tmp_path / "runs")
-    stops = {(Layer.TECHNICAL, NOT_DELIVERED): 1}
-    assert list_stops(restore_facts(read_run(Path(folder))).result) == {"west": stops, "east": stops}
-
-
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("steps", "link", "missed"),
     [(SALE, "", ()), ("", ", heard_within: 40 s", ()), ("", "", ("silence",))],

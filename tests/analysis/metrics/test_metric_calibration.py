@@ -70,6 +70,7 @@ def test_a_metric_has_the_values_that_follow_from_the_settings(run, calibration)
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @each_calibration
 def test_the_irrelevant_change_moves_another_metric(run, calibration):
     before, _, after = (run(case.overrides).measurements for case in calibration.cases)
@@ -140,6 +141,7 @@ def test_a_calibration_fails_exactly_if_a_bug_is_planted_in_the_rule(run, monkey
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("protocol", ["hub", "pbft", "hotstuff", "tendermint", "authority"])
 def test_a_leader_that_restarts_before_it_is_replaced_is_no_leader_change(run, protocol):
     """Raft is left out: its leader restarts as a follower."""

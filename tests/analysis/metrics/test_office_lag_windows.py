@@ -12,6 +12,7 @@ END = 60
 
 
 @pytest.mark.sampled(8)
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize("seed", range(50))
 def test_the_lag_inside_windows_is_that_of_their_moments(seed):
     chance = Random(seed)

@@ -88,12 +88,6 @@ def is_calibrated(name):
     return read_values(run(case.text)) == compute_expected_values(case.transactions)
 
 
-@pytest.mark.parametrize("name", CASES)
-def test_the_metrics_have_the_values_that_follow_from_the_law(name):
-    case = CASES[name]
-    assert read_values(run(case.text)) == compute_expected_values(case.transactions)
-
-
 def test_the_other_statistics_of_days_and_requests():
     result = run(CASES["effective in all five"].text)
 
@@ -109,6 +103,7 @@ def test_a_recordal_counts_as_a_request_of_the_sale_that_it_records():
     assert read_statistics(result, "holder_requests") == {"total": 4, "mean": Fraction(4, 3), "max": 2}
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("name", "true_limit", "false_limit"),
     [
@@ -139,6 +134,7 @@ def test_a_limit_selects_by_verb_and_by_target(name, true_limit, false_limit):
     assert (findings["a"], findings["b"]) == ("HOLDS", "DOES_NOT_HOLD")
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("name", "standing", "owner"),
     [
@@ -153,37 +149,6 @@ def test_the_effect_and_the_owner_of_a_part_that_was_split_off_agree(name, stand
     reply = reply_to(RunFacts(result), Question("owner", right="nova/2", at_office="EM"))
     assert result.ok
     assert reply.value["nova/2"]["in_law"] == {"EM": {owner: "1/1"}}
-
-
-DECLARING = ("CN", "JP", "RU", "AU", "BR", "KR")
-
-SHIPPED = {
-    # The values are those of each scenario's own expectations.
-    "cross-office-transfer": [
-        Expected("assign", 5, [("EM", 0), ("CN", 28), ("RU", NO), ("US", 0), ("JP", 98)]),
-        Expected("assign", 2, [("EM", 0), ("JP", 0)]),
-    ],
-    "licence-record-matrix": [
-        Expected("extend", 1, [(office, 0) for office in ("EM", "GB", "US", "CA", "IN", *DECLARING)]),
-        Expected(
-            "license",
-            2,
-            [("EM", 60), ("GB", 60), ("US", 0), ("CA", 0), ("IN", 0)] + [(office, NO) for office in DECLARING],
-        ),
-    ],
-    # The second licence crosses the court's order, so a single ledger would have refused it.
-    "two-registers": [
-        Expected("extend", 1, [("RU", 0)]),
-        Expected("license", 2, [("RU", 0)]),
-        Expected("license", 2, [("RU", UNKNOWN)]),
-    ],
-}
-
-
-@pytest.mark.sampled_in_ci(3)
-@pytest.mark.parametrize("name", SHIPPED)
-def test_a_shipped_scenario_has_the_outcomes_that_it_describes(name):
-    assert read_values(ipchain.run(name)) == compute_expected_values(SHIPPED[name])
 
 
 # ---- generated load ------------------------------------------------------------------------------
@@ -329,6 +294,26 @@ BUGS = {
         edited(scope_of_effects.limit_effect_by_absences, "if limit is None:", "if True:"),
     ),
 }
+
+
+CASES_IN_CI = {name for name, _ in BUGS.values()} | {
+    "the register of an expelled office",
+    "a refounded ledger keeps the earlier entries",
+    "a later surrender on another ledger",
+    "nothing is effective on a forked ledger",
+    "the sale of an imported right",
+    "a territory is split off a right whose sale is never entered",
+    "a Hague declaration",
+}
+"""A planted bug shows something only if its case passes without it."""
+
+
+@pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=() if name in CASES_IN_CI else pytest.mark.broad) for name in CASES]
+)
+def test_the_metrics_have_the_values_that_follow_from_the_law(name):
+    case = CASES[name]
+    assert read_values(run(case.text)) == compute_expected_values(case.transactions)
 
 
 @pytest.mark.parametrize("bug", BUGS)

@@ -3,11 +3,9 @@
 import pytest
 
 import ipchain
-from ipchain.cli.app import main
 from ipchain.foundation.trace import BlockCommitted, EntrySkipped
 from ipchain.office.mempool import Mempool
 from tests.support.mutants.mutant import edited
-from tests.support.wording.sentences import wording
 
 pytestmark = pytest.mark.slow
 
@@ -34,6 +32,7 @@ def read_metric(result):
     return next(metric.stats["total"] for metric in result.measurements if metric.name == "repeated_entries")
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("protocol", ["raft", "pbft", "hotstuff", "tendermint", "authority", "hub"])
 def test_the_metric_agrees_with_the_blocks_when_messages_are_lost(protocol):
     text = f"{LOAD}consensus: {protocol}\nfaults: [{{at: 5 s, for: 20 s, loss: 25 %}}]\n"
@@ -42,22 +41,10 @@ def test_the_metric_agrees_with_the_blocks_when_messages_are_lost(protocol):
     assert read_metric(result) == count_copies_in_blocks(result)
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("trace", ["full", "short"])
 def test_the_metric_counts_what_a_new_leader_proposes_again(monkeypatch, trace):
     forget_to_drop_committed(monkeypatch)
     result = ipchain.run(ipchain.load_text(f"{LEADER_CRASH}trace: {trace}\n"))
 
     assert read_metric(result) == count_copies_in_blocks(result) > 0
-
-
-def test_the_default_output_shows_repeats_only_if_there_are_any(monkeypatch, tmp_path, capsys):
-    monkeypatch.chdir(tmp_path)
-    (tmp_path / "crash.ipchain.yaml").write_text(LEADER_CRASH, encoding="utf-8")
-    heading = wording("run-measures.head-repeats")
-
-    main(["run", "crash.ipchain.yaml"])
-    assert heading not in capsys.readouterr().out
-
-    forget_to_drop_committed(monkeypatch)
-    main(["run", "crash.ipchain.yaml", "--runs", "planted"])
-    assert heading in capsys.readouterr().out

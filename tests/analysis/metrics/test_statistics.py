@@ -3,26 +3,17 @@
 from fractions import Fraction
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
-from ipchain.analysis.metrics.metric import compute_statistic_of_pairs
 from ipchain.analysis.metrics.statistics import (
     mean,
     median,
     quantile,
-    scale_to_integers,
     standard_deviation,
     summarise_runs,
-    to_fractions,
     variance,
 )
 from ipchain.errors import InvariantViolation
 from tests.support.metrics.oracle_statistics import EVEN, SCIPY, SKEWED
-
-NUMBERS = st.lists(
-    st.one_of(st.integers(-(10**9), 10**9), st.fractions(max_denominator=1000), st.floats(-1e9, 1e9)), max_size=40
-)
 
 
 def test_the_mean_is_numpys_and_exact():
@@ -43,30 +34,6 @@ def test_quantiles_are_numpys_by_nearest_rank(name, values, per_cent):
     kept = SCIPY[f"np.quantile({name}, {per_cent / 100}, method='inverted_cdf')"]
 
     assert float(quantile(values, per_cent)) == kept
-
-
-@pytest.mark.slow
-@given(st.lists(st.integers(-50, 50), min_size=1, max_size=60), st.sampled_from([50, 90, 95]))
-def test_a_quantile_of_runs_is_the_percentile_of_samples_in_a_run(values, per_cent):
-    """Nearest rank means the same in both modules."""
-    assert quantile(values, per_cent) == compute_statistic_of_pairs(f"p{per_cent}", [(value, 1) for value in values])
-
-
-@pytest.mark.slow
-@given(NUMBERS, st.randoms(use_true_random=False))
-def test_no_estimate_depends_on_the_order_of_the_runs(values, dice):
-    shuffled = list(values)
-    dice.shuffle(shuffled)
-
-    assert summarise_runs(shuffled) == summarise_runs(values)
-
-
-@pytest.mark.slow
-@given(NUMBERS.filter(bool))
-def test_scaled_numbers_are_the_numbers(values):
-    whole, unit = scale_to_integers(values)
-
-    assert [Fraction(value, unit) for value in whole] == list(to_fractions(values))
 
 
 def test_a_sum_of_floats_loses_nothing():

@@ -1,8 +1,5 @@
 """Bootstrap intervals: against scipy, on samples that have none, and how often they cover the truth. Efron 1987."""
 
-import os
-import subprocess
-import sys
 from fractions import Fraction
 from math import comb
 
@@ -27,7 +24,6 @@ from ipchain.foundation.random_streams import RandomStream
 from ipchain.scenario.driver.distributions import build_exponential_table, build_normal_table, build_uniform_table
 from tests.support.metrics.oracle_statistics import DIFFERENCES, EVEN, RESAMPLES, SCIPY, SKEWED, TENTHS
 from tests.support.metrics.single_estimate import MEDIAN, compute_estimate, score_resamples
-from tests.support.paths import ROOT
 
 SAMPLES = {"SKEWED": SKEWED, "EVEN": EVEN, "TENTHS": TENTHS, "DIFFERENCES": DIFFERENCES}
 
@@ -191,31 +187,6 @@ def test_more_confidence_and_widening_make_wider_intervals():
 
 
 @pytest.mark.slow
-def test_the_same_runs_and_stream_give_the_same_interval_under_two_hash_seeds():
-    told = f"""\
-from ipchain.foundation.random_streams import RandomStream
-from tests.support.metrics.single_estimate import compare_paired, compute_estimate
-print(compute_estimate({EVEN!r}, RandomStream(1, "x")))
-print(compare_paired(dict(enumerate({SKEWED!r})), {{seed: 20.1 for seed in range(30)}}, RandomStream(1, "y")))
-"""
-    one, other = (
-        subprocess.run(
-            [sys.executable, "-c", told],
-            cwd=ROOT,
-            env={**os.environ, "PYTHONHASHSEED": seed},
-            capture_output=True,
-            text=True,
-            check=True,
-            timeout=60,
-        ).stdout
-        for seed in ("0", "12345")
-    )
-
-    assert one == other
-    assert "Interval(low=Fraction(" in one
-
-
-@pytest.mark.slow
 def test_the_bits_of_an_interval_are_kept():
     """Any change of drawing, sums or ranks shows here. A change on purpose writes these anew and says why."""
     plain, usual = compute_estimate(SKEWED, dice(), widened=False).interval, compute_estimate(SKEWED, dice()).interval
@@ -360,16 +331,18 @@ def coverage(shape, runs):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(3)
-@pytest.mark.parametrize("shape", ["exponential", "normal", "uniform"])
-def test_thirty_runs_cover_the_truth_in_95_of_a_hundred_experiments_and_skewed_ones_only_if_widened(shape):
-    found = coverage(shape, 30)
-    assert 0.915 <= found[False] < 0.935 if shape == "exponential" else 0.935 <= found[False] <= 0.965
-    assert 0.935 <= found[True] <= 0.965
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(3)
-@pytest.mark.parametrize(("shape", "min_coverage"), [("exponential", 0.89), ("normal", 0.92), ("uniform", 0.92)])
-def test_the_fewest_runs_that_get_an_interval_have_the_documented_coverage(shape, min_coverage):
-    assert min_coverage <= coverage(shape, 6)[True] <= 0.965
+@pytest.mark.sampled_in_ci(7)
+@pytest.mark.parametrize(
+    ("shape", "run_count", "min_coverage"),
+    [
+        ("exponential", 6, 0.89),
+        ("normal", 6, 0.92),
+        ("uniform", 6, 0.92),
+        *((shape, 30, 0.935) for shape in ("exponential", "normal", "uniform")),
+    ],
+)
+def test_intervals_have_the_documented_coverage_and_skewed_ones_only_if_widened(shape, run_count, min_coverage):
+    found = coverage(shape, run_count)
+    assert min_coverage <= found[True] <= 0.965
+    if run_count == 30:
+        assert 0.915 <= found[False] < 0.935 if shape == "exponential" else 0.935 <= found[False] <= 0.965

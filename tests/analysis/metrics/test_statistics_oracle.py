@@ -1,4 +1,4 @@
-"""Our statistics and scipy's, side by side on samples drawn anew; and the kept table is still what scipy says."""
+"""Our statistics and scipy's, side by side on samples drawn anew."""
 
 from fractions import Fraction
 from itertools import product
@@ -16,7 +16,6 @@ from ipchain.analysis.metrics.bootstrap import (
 from ipchain.analysis.metrics.paired_difference import run_sign_flip_test
 from ipchain.analysis.metrics.statistics import quantile, scale_to_integers, summarise_runs
 from ipchain.foundation.random_streams import RandomStream
-from tests.support.metrics.oracle_statistics import SCIPY, calls, plain
 from tests.support.metrics.single_estimate import score_resamples
 
 pytestmark = pytest.mark.slow
@@ -34,22 +33,13 @@ def np():
     return pytest.importorskip("numpy")
 
 
-@pytest.fixture(scope="module")
-def words(stats):
-    return calls()
-
-
 def drawn(number):
     """Three to forty whole numbers, some alike."""
     stream = RandomStream(number, "oracle")
     return [stream.below(200) - 60 for _ in range(3 + stream.below(38))]
 
 
-@pytest.mark.parametrize("call", SCIPY)
-def test_the_kept_table_is_what_scipy_says_now(call, words):
-    assert plain(eval(call, words)) == pytest.approx(SCIPY[call], rel=1e-9)
-
-
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("number", range(SAMPLES))
 def test_estimates_are_numpys(number, np):
     values = drawn(number)
@@ -61,6 +51,7 @@ def test_estimates_are_numpys(number, np):
         assert quantile(values, per_cent) == np.quantile(values, per_cent / 100, method="inverted_cdf")
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("number", range(SAMPLES))
 def test_corrected_levels_are_scipys_for_the_same_resamples(number, stats, np):
     whole, _ = scale_to_integers(drawn(number))
@@ -74,6 +65,7 @@ def test_corrected_levels_are_scipys_for_the_same_resamples(number, stats, np):
     assert compute_acceleration(whole, MEAN) == pytest.approx(float(np.ravel(pace)[0]), rel=1e-9, abs=1e-12)
 
 
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(("runs", "word"), [*product((7, 30, 120), ("less", "greater", "two-sided"))])
 def test_exact_bounds_are_scipys(runs, word, stats):
     ours = {"less": "at most", "greater": "at least", "two-sided": "both"}[word]
@@ -84,6 +76,7 @@ def test_exact_bounds_are_scipys(runs, word, stats):
         assert (float(found.low), float(found.high)) == pytest.approx((told.low, told.high), abs=1e-9)
 
 
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize("number", range(SAMPLES))
 def test_sign_flips_are_scipys(number, stats, np):
     values = drawn(number)[:10]

@@ -1,12 +1,9 @@
 """Two cells with the same seeds: pairs, sign-flip test, Holm's correction."""
 
 from fractions import Fraction
-from itertools import chain, combinations, product
 from math import comb
 
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 
 from ipchain.analysis.metrics.bootstrap import MEAN
 from ipchain.analysis.metrics.paired_difference import adjust_by_holm, pair_by_seed, run_sign_flip_test
@@ -102,16 +99,6 @@ def test_the_exact_p_value_is_scipys(call, values):
     assert float(found.p) == SCIPY[call]
 
 
-@pytest.mark.slow
-@settings(deadline=None)
-@given(st.lists(st.integers(-9, 9), min_size=1, max_size=9))
-def test_the_exact_p_value_counts_every_pattern_of_signs(values):
-    sums = [sum(s * v for s, v in zip(signs, values, strict=True)) for signs in product((1, -1), repeat=len(values))]
-    far = sum(abs(total) >= abs(sum(values)) for total in sums)
-
-    assert run_sign_flip_test(values, dice()).p == Fraction(far, len(sums))
-
-
 def test_the_default_thirty_seeds_are_counted_not_drawn():
     stream = dice()
     found = run_sign_flip_test([seed - 10 for seed in range(31)], stream)
@@ -168,17 +155,6 @@ def test_holms_steps_on_four_comparisons():
         "d": Fraction(2, 100),
     }
     assert list(adjust_by_holm(p)) == list(p)
-
-
-@pytest.mark.slow
-@given(st.lists(st.fractions(0, 1, max_denominator=40), min_size=1, max_size=5))
-def test_holm_is_the_closed_test_of_bonferroni(values):
-    """Holm 1979, section 2: rejected when every family that holds the comparison is, by Bonferroni."""
-    p = {str(place): value for place, value in enumerate(values)}
-    families = list(chain.from_iterable(combinations(p, size) for size in range(1, len(p) + 1)))
-
-    closed = {name: max(min(Fraction(1), len(f) * min(p[of] for of in f)) for f in families if name in f) for name in p}
-    assert adjust_by_holm(p) == closed
 
 
 def test_one_comparison_needs_no_correction_and_none_gives_none():

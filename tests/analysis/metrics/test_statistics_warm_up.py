@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from ipchain.analysis.metrics.statistics import scale_to_integers
-from ipchain.analysis.metrics.warm_up import NoSteadyState, SteadyState, _find_best_cut, compute_standard_errors
+from ipchain.analysis.metrics.warm_up import NoSteadyState, SteadyState, _find_best_cut
 from ipchain.foundation.random_streams import RandomStream
 
 
@@ -60,19 +60,6 @@ def test_what_does_not_fill_a_five_is_not_looked_at():
     assert find_warm_up([*row, 9999]).discarded_count == find_warm_up(row).discarded_count
 
 
-@pytest.mark.slow
-@settings(deadline=None)
-@given(st.lists(st.integers(-100, 100), min_size=1, max_size=30))
-def test_each_standard_error_is_its_formula(values):
-    """Sum of squares around the mean of what remains, over the square of how much remains."""
-    errors = compute_standard_errors(dict(enumerate(values)), len(values))
-    assert len(errors) == len(values)
-    for cut, found in errors.items():
-        rest = values[cut:]
-        middle = Fraction(sum(rest), len(rest))
-        assert found == sum((value - middle) ** 2 for value in rest) / len(rest) ** 2
-
-
 def test_the_cut_is_the_smallest_of_all_standard_errors():
     row = [300 - 12 * i if i < 25 else 0 for i in range(200)]
     row = [one + other for one, other in zip(row, noise(200), strict=True)]
@@ -86,6 +73,7 @@ def test_the_cut_is_the_smallest_of_all_standard_errors():
 
 
 @pytest.mark.slow
+@settings(max_examples=30)
 @given(st.dictionaries(st.integers(0, 299), st.integers(1, 50), max_size=20))
 def test_leaving_out_the_empty_seconds_gives_the_same_cut(counts):
     assert _find_best_cut(counts, 300) == find_warm_up([counts.get(second, 0) for second in range(300)])

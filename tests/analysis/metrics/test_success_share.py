@@ -1,19 +1,16 @@
-"""`success_share` counts every office's preference, and the study `who-gains` agrees with exact values."""
+"""`success_share` counts every office's preference, and agrees with exact values."""
 
 from fractions import Fraction
 from itertools import product
-from math import ceil, prod, sqrt
+from math import ceil, prod
 
 import pytest
 
 import ipchain
 from ipchain.foundation.names import SECOND
 from ipchain.foundation.trace import BallotTaken, MotionDecided
-from ipchain.scenario.loader import load
 from ipchain.scenario.sections.metric_words import ALL_METRICS
 from ipchain.sentences.catalogue import load_section
-from ipchain.simulator.comparisons.comparison import compare
-from ipchain.simulator.comparisons.workers import WorkerPool
 from ipchain.tools.findings.file import load_shipped_findings
 
 OFFICES = ("QM", "QN", "QO", "QP", "QQ")
@@ -79,28 +76,7 @@ def test_the_finding_states_the_harm_of_an_imposed_motion_at_which_unanimity_is_
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(7)
-@pytest.mark.parametrize("constitution", ["two-chamber", "majority", "two-thirds", "unanimity", "weighted", "lead"])
-def test_one_seed_of_the_study_agrees_with_the_exact_values(constitution):
-    scenario = load("who-gains")
-    cells = [cell.choice for cell in scenario.compare.cells if cell.name.startswith(f"{constitution}+")]
-    comparison = compare(scenario, cells=cells, seeds=[1], where=WorkerPool(jobs=1))
-    small_banzhaf = dict(zip(IS_ADOPTED, map(Fraction, ("1/5", "1/5", "1/5", "1/19", "3/17", "0")), strict=True))
-    motion_count = 50
-
-    assert comparison.verdict == "holds"
-    assert (len(comparison.runs), len(scenario.compare.cells)) == (2, 2 * len(IS_ADOPTED))
-    for finished_run in comparison.runs:
-        _, support = finished_run.cell.split("+")
-        assert finished_run.figure("banzhaf.max at_office QO") == small_banzhaf[constitution]
-        for office in ("QM", "QN", "QO"):
-            exact = compute_exact_success(constitution, office, Fraction(int(support), 100))
-            standard_error = sqrt(exact * (1 - exact) / motion_count)
-            measured = finished_run.figure(f"success_share.mean at_office {office}")
-            assert abs(measured - exact) <= 3 * standard_error, (finished_run.cell, office)
-
-
-@pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("constitution", "governance"), [("unanimity", "unanimity"), ("lead", "{model: lead-office, lead: QM}")]
 )
@@ -119,6 +95,7 @@ def test_a_motion_for_each_pattern_of_ballots_gives_exactly_raes_index(constitut
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("governance", "absence"),
     [

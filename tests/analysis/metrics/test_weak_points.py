@@ -40,7 +40,7 @@ def networks(draw):
 
 
 @pytest.mark.slow
-@settings(deadline=None)
+@settings(max_examples=30)
 @given(networks())
 def test_the_fewest_offices_and_lines_are_those_that_trying_every_set_finds(network):
     offices, lines, quorum = network

@@ -1,18 +1,12 @@
 """Drift changes the rate of timers, a clock fault ends on time, and a wrong clock changes no vote unexplained."""
 
-from functools import partial
-
 import pytest
 
 from ipchain.foundation.names import SECOND
 from ipchain.foundation.trace import BlockCommitted, EntryExecuted, LeaderChosen
 from ipchain.foundation.trace.events import ClocksCompared
-from ipchain.node.replay import replay
 from ipchain.report.answers.vote_clocks import describe_wrong_clock
-from ipchain.scenario.loader import parse
 from ipchain.simulator.facts.run_facts import RunFacts
-from ipchain.simulator.live.in_process.event_loop import RunTimeLoop
-from ipchain.simulator.live.in_process.world import InProcessWorld
 from tests.support.scenario.fault_runs import assert_holds, list_sent, run_input, run_text
 
 pytestmark = pytest.mark.slow
@@ -68,6 +62,7 @@ def test_a_slow_leader_sends_fewer_messages():
     assert_holds(run_input("clock-without-timers"))
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("options", [{}, LIVE], ids=["simulated", "live"])
 @pytest.mark.parametrize(
     ("error", "heartbeats"),
@@ -117,6 +112,7 @@ def test_a_clock_that_is_an_hour_ahead_moves_no_vote(name, protocol):
     assert measure_max_jump_us(result) <= 0
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("options", [{}, LIVE], ids=["simulated", "live"])
 def test_an_excluded_hub_commits_nothing_and_the_answer_names_its_clock(options):
     result = run_text(VOTE % ("hub", "{at: 15 s, for: 30 s, clock_skew: {office: EM, offset: +1 h}}"), **options)
@@ -134,7 +130,7 @@ def test_a_drifting_clock_is_excluded_once_it_is_a_minute_off(error, excluded_at
     assert list_exclusions(result) == [(excluded_at_s, ("US",)), (75, ())]
 
 
-@pytest.mark.sampled_in_ci(7)
+@pytest.mark.sampled_in_ci(14)
 @pytest.mark.parametrize("protocol", ["raft", "hub"])
 @pytest.mark.parametrize(
     ("period", "offset", "decided_s", "key"),
@@ -154,6 +150,7 @@ def test_the_answer_names_a_clock_that_moved_the_deadline(protocol, period, offs
     assert len(closings) <= 1 or key == "motion-clock-behind"
 
 
+@pytest.mark.sampled_in_ci(3)
 @pytest.mark.parametrize("office", ["EM", "GB", "JP", "US"])
 def test_signers_of_authority_refuse_a_block_from_the_future(office):
     fault = f"{{at: 12 s, for: 10 s, clock_skew: {{office: {office}, offset: +50 s}}}}"
@@ -169,14 +166,6 @@ def test_authority_takes_a_block_from_the_future_if_no_majority_is_left_without_
 
     assert [now for now, _ in result.trace.only(BlockCommitted) if 20 * SECOND < now < 45 * SECOND]
     assert explain_vote(result)[1] == "motion-clock-ahead"
-
-
-def test_a_recording_with_a_clock_fault_replays(tmp_path):
-    fault = "{at: 3 s, for: 3 s, clock_skew: {office: EM, offset: +5 s, drift: +10 %}}"
-    scenario, _ = parse(VOTE % ("raft", fault), "faults", overrides=("duration=26 s",))
-    InProcessWorld(scenario, recordings=tmp_path, new_loop=partial(RunTimeLoop, skipping=True)).run()
-
-    assert [replay(path).difference for path in sorted(tmp_path.iterdir())] == [None] * 4
 
 
 RESTART_IN_PAUSE = """

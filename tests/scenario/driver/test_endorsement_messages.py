@@ -50,6 +50,7 @@ def list_reasons(result, reference):
     return [event.reason for event in entries if event.reference == reference and event.outcome != "repeated"]
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("options", [{}, LIVE], ids=["simulated", "live"])
 def test_lost_endorsements_are_asked_for_again(options):
     assert_holds(run_input("endorsement-ignores-loss", **options))
@@ -97,6 +98,7 @@ def test_an_outdated_endorsement_is_obtained_again_and_later_entries_keep_their_
     assert_holds(result)
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("crash_ms", range(8_000, 12_001, 1_000))
 def test_an_office_that_crashes_meanwhile_still_enters_the_request(crash_ms):
     result = run_text(f"{ROTATION}  - {{at: {crash_ms} ms, for: 2 s, crash: JP}}")

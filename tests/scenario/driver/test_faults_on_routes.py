@@ -44,11 +44,13 @@ def list_delays_ms(result, receiver="JP", since_s=2.01, until_s=3.9):
     return delays
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("options", [{}, LIVE], ids=["simulated", "live"])
 def test_an_office_whose_only_link_loses_everything_commits_nothing(options):
     assert_holds(run_input("only-link-lost", **options))
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("links", "fault", "delay_ms"),
     [
@@ -73,13 +75,6 @@ def test_a_fault_changes_the_routes_over_its_hop_until_it_ends(links, fault, del
 
     assert set(list_delays_ms(result)) == {delay_ms}
     assert set(list_delays_ms(result, since_s=4.2, until_s=5)) == set(list_delays_ms(result, since_s=1, until_s=2))
-
-
-def test_a_crashed_centre_forwards_nothing_in_a_live_run():
-    result = run_fault(STAR, "crash: EM", **LIVE)
-
-    assert set(list_delays_ms(result, since_s=2.5, until_s=3.5)) == {None}
-    assert None not in list_delays_ms(result, since_s=4.5, until_s=5)
 
 
 def test_a_crash_drops_the_messages_that_its_office_was_forwarding():

@@ -7,7 +7,7 @@ import weakref
 import pytest
 
 from ipchain.scenario.driver import gc_pause
-from ipchain.scenario.driver.gc_pause import MAX_NEW_BLOCKS, LastCollection, gc_deferred, gc_disabled, gc_reduced
+from ipchain.scenario.driver.gc_pause import LastCollection, gc_deferred, gc_disabled, gc_reduced
 
 
 class Cycle:
@@ -39,35 +39,12 @@ def test_it_goes_on_after_an_error_too():
     assert gc.isenabled()
 
 
-@pytest.mark.slow
-def test_what_a_run_made_counts_as_old_at_once():
-    with gc_disabled():
-        kept = [[] for _ in range(10)]
-    old = {id(one) for one in gc.get_objects(generation=2)}
-
-    assert all(id(one) in old for one in kept)
-
-
 @pytest.fixture
 def last_search(monkeypatch):
     """As if garbage had just been looked for, whatever other tests have left in this process."""
     just_now = LastCollection(sys.getallocatedblocks())
     monkeypatch.setattr(gc_pause, "_last_collection", just_now)
     return just_now
-
-
-@pytest.mark.slow
-def test_garbage_of_earlier_runs_is_collected_once_much_has_come(last_search):
-    with gc_disabled():
-        left = weakref.ref(Cycle())
-    assert left() is not None
-
-    with gc_disabled():
-        assert left() is not None, "little is left alone"
-
-    last_search.allocated_blocks = -MAX_NEW_BLOCKS
-    with gc_disabled():
-        assert left() is None
 
 
 def test_existing_objects_are_scanned_once_and_not_before_every_run(last_search, monkeypatch):

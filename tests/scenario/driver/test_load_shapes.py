@@ -117,6 +117,7 @@ date,act,office,right,party
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("model", ["hub", "pbft"])
 def test_the_dates_of_a_table_move_the_calendar_and_the_page_counts_every_act(model, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)

@@ -26,6 +26,7 @@ def list_key_changes(*periods):
 
 
 @pytest.mark.slow
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize("periods", [[(6, 25), (15, 40)], [(6, 40), (15, 25)]], ids=["staggered", "nested"])
 def test_overlapping_thefts_change_the_keys_as_one_theft_does(periods):
     assert list_key_changes(*periods) == list_key_changes((6, 25))

@@ -38,6 +38,7 @@ expect: [{{outcome: {{step: abroad, is: {outcome}}}}}]
     assert played(tmp_path, story).verdict == "holds"
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(
     ("office", "fact", "steps", "point"),
     [

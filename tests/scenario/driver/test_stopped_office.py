@@ -46,6 +46,7 @@ def test_a_filing_at_a_stopped_office_keeps_its_date_within_the_limit(claim, ove
     assert priority_date in str(result.ask("priority_date", "second").value)
 
 
+@pytest.mark.sampled_in_ci(2)
 @pytest.mark.parametrize(("office", "right", "since"), [("GB", "first", "2026-07-14"), ("JP", "local", "2026-07-17")])
 def test_the_law_of_a_stopped_operator_chooses_the_day_of_a_recordal(office, right, since):
     sale = f"assign: {{right: {right}, at_office: {office}, from: Alder, to: Birch}}"

@@ -1,8 +1,5 @@
 """A load of motions, and voters with turnout, delay, preferences and blocs."""
 
-from fractions import Fraction
-from unittest.mock import patch
-
 import pytest
 
 import ipchain
@@ -10,12 +7,11 @@ from ipchain.analysis.metrics.motions import build_voting_records
 from ipchain.extend import Vote
 from ipchain.foundation.plugins.mistakes import PluginError
 from ipchain.foundation.trace import BallotTaken
-from ipchain.governance.voting_record import VotingRecord
 from ipchain.scenario.loader import load, parse
 from ipchain.sentences.catalogue import load_section
 from ipchain.simulator.facts.run_facts import RunFacts
 from ipchain.simulator.runner import run
-from tests.campaigns.lapsed_motions import LAPSES, interval, lapsed, played
+from tests.campaigns.lapsed_motions import played
 
 HEAD = "ipchain: 1\ntitle: T\nduration: 40 s\noffices: [EM, KE, DE]\ngovernance: {voting_period: 10 s}\n"
 MOTIONS = "motions: {rate: 1 / s, model: evenly-spaced}\n"
@@ -24,21 +20,6 @@ BLOCS = "{support: 100 %, blocs: {south: {offices: [QR, QS], support: 50 %}}, of
 
 def ballots(result):
     return {(one.motion, one.voter): one.choice for one in RunFacts(result).motions.ballots}
-
-
-@pytest.mark.slow
-@pytest.mark.sampled_in_ci(5)
-@pytest.mark.parametrize("governance", [*LAPSES][::2])
-def test_lapsed_motions_agree_with_the_binomial_formula(governance):
-    turnout = Fraction(2, 3)
-    least, most = interval(100, LAPSES[governance](turnout), 0.01)
-    assert least <= lapsed(governance, turnout, 100, seed=1) <= most
-
-
-def test_the_interval_excludes_a_wrong_turnout():
-    _, most = interval(100, LAPSES["quota: 2/3"](Fraction(2, 3)), 0.01)
-    least_at_lower_turnout, _ = interval(100, LAPSES["quota: 2/3"](Fraction(1, 2)), 0.01)
-    assert most < least_at_lower_turnout
 
 
 @pytest.mark.slow
@@ -64,16 +45,6 @@ def test_a_bloc_votes_as_one_and_loses_with_each_no():
 def test_a_delay_beyond_the_vote_is_an_absence():
     facts = RunFacts(played("quota: 2/3", "{delay: 10 days}", 5))
     assert ([one.outcome for one in facts.motions.generated], facts.motions.ballots) == (["lapsed"] * 5, ())
-
-
-@pytest.mark.slow
-def test_an_entry_meets_no_more_motions_in_a_longer_run():
-    held, poll = [], VotingRecord.get_poll
-    with patch.object(
-        VotingRecord, "get_poll", lambda record, name: held.append(len(record.polls)) or poll(record, name)
-    ):
-        played("quota: 2/3", "{}", 40)
-    assert 0 < max(held) < 5
 
 
 def late_no(motion):

@@ -20,7 +20,7 @@ def nodes(parser, text):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(11)
+@pytest.mark.sampled_in_ci(33)
 @pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.name)
 def test_libyaml_reads_a_shipped_file_to_the_same_nodes_and_positions(path):
     text = path.read_text(encoding="utf-8")
