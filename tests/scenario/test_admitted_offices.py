@@ -16,6 +16,7 @@ LATER_MOTION = (
 )
 
 
+@pytest.mark.slow
 def test_an_admitted_office_counts_although_no_step_involves_it():
     scenario = load(write(*ADMISSION, *LATER_MOTION, governance="two-thirds", duration="5 min"))
 
@@ -31,6 +32,7 @@ def test_an_admission_under_a_protocol_with_fixed_members_is_refused():
     load(write(*ADMISSION, *LATER_MOTION, consensus="raft"))
 
 
+@pytest.mark.slow
 def test_the_admission_of_an_office_of_another_ledger_is_refused():
     ledgers = "{west: {offices: [EM, GB, JP, DE]}, east: {offices: [CN]}}"
     text = write(*ADMISSION, *LATER_MOTION, offices="[EM, GB, JP, DE, CN]", ledgers=ledgers)
@@ -39,6 +41,7 @@ def test_the_admission_of_an_office_of_another_ledger_is_refused():
     load(text.replace("[EM, GB, JP, DE]}", "[EM, GB, JP, DE, CN], consensus: {validators: [EM, GB, JP, DE]}}"))
 
 
+@pytest.mark.sampled(2)
 @pytest.mark.parametrize("votes", [0, 5])
 def test_an_admitted_office_needs_stated_votes_if_a_motion_follows(votes):
     text = write(*ADMISSION, *LATER_MOTION, governance="{model: weighted, weights: {EM: 3, GB: 2, JP: 2, DE: 1}}")

@@ -134,6 +134,7 @@ def test_a_mistake_in_writing_fees_gets_one_warning_that_does_not_fail_strict(of
     assert not fails_strict(warnings, "run")
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     ("offices", "steps"),
     [

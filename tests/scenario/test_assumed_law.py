@@ -82,6 +82,7 @@ def test_an_office_without_a_file_is_known_kind_by_kind():
     assert not law.knows(Kind.PATENT)
 
 
+@pytest.mark.slow
 def test_overrides_and_switches_address_single_facts():
     text = "assume: {JP: {transfer: {effect: {value: none, source: Draft}}, licence.effect: none}}\n"
 

@@ -44,6 +44,7 @@ def test_the_ledger_stops_without_an_office_that_has_40_of_91_votes_under_govern
     assert (is_committed("CN"), is_committed("KR")) == (False, True)
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     "governance",
     [
@@ -70,6 +71,7 @@ def test_each_option_of_a_stored_comparison_has_its_weights():
     assert sorted(list_powers(cell)[0] for cell in cells) == [1, 1, 7, 40]
 
 
+@pytest.mark.slow
 def test_each_ledger_counts_its_own_weights():
     east = f"{{offices: [CN, US, JP, KR, EM], consensus: {TENDERMINT}, governance: {WEIGHTED}}}"
     ledgers = f"{{east: {east}, west: {{offices: [GB, DE]}}}}"

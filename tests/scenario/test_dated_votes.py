@@ -110,10 +110,12 @@ def write_chain(periods):
     return write(MOTION, *steps)
 
 
+@pytest.mark.slow
 def test_a_chain_of_votes_with_one_period_has_one_window_for_each():
     assert len(load(write_chain([30] * 12)).clock.windows) == 1 + 12
 
 
+@pytest.mark.slow
 def test_a_chain_of_votes_with_too_many_possible_deadlines_is_refused():
     assert find_error(write_chain(2**power for power in range(13))).code == "E604"
 

@@ -64,6 +64,7 @@ def test_the_examples_of_the_comparison_guide_have_no_problem():
         assert parse(example, "example")[1] == ()
 
 
+@pytest.mark.slow
 def test_the_examples_of_the_reference_have_no_problem():
     for piece in read_examples("reference/scenario-files.md"):
         assert parse(whole(piece), "example")[1] == ()

@@ -101,6 +101,7 @@ def test_a_failure_names_the_members_in_both_languages():
     assert "成员为" in observed.text("zh")
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     ("has_reported", "height_on_disk", "finding"),
     [(True, 3, HOLDS), (True, 2, FAILED), (False, 3, HOLDS), (False, 2, FAILED)],

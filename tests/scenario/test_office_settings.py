@@ -51,6 +51,7 @@ def test_the_report_names_the_offices_that_differ(loaded):
     assert "election_timeout: [5 s, 6 s]" in page
 
 
+@pytest.mark.slow
 def test_a_slow_disk_delays_others_only_within_the_fastest_quorum(loaded):
     usual_us = measure_latency_us(loaded())
     assert measure_latency_us(loaded("network.offices.JP.disk=21 ms")) == usual_us
@@ -121,6 +122,7 @@ def test_timeouts_of_an_office_that_never_orders_are_refused(loaded):
         loaded(text=text)
 
 
+@pytest.mark.slow
 def test_the_resolved_file_keeps_them(loaded):
     scenario = loaded(
         "network.offices.JP={disk: 20 ms, uplink: 10 Mbit/s}", "consensus.offices.GB.election_timeout=[3 s, 4 s]"

@@ -432,6 +432,7 @@ def test_the_effect_can_differ_by_kind_of_right():
     assert set(china.transfer.effect_by_kind) == {Kind.PATENT, Kind.DESIGN, Kind.UTILITY_MODEL, Kind.WORK}
 
 
+@pytest.mark.slow
 def test_counted_offices_keep_their_cities_although_munich_has_two_offices():
     scenario, _ = parse("ipchain: 1\ntitle: Many\noffices: 25\n", "s")
     cities = [city for code, city, _, _ in SEATS if code != "EP"]

@@ -25,6 +25,7 @@ def find_warning(folder, consensus, network):
     return next((problem for problem in problems if problem.code == SHORT_TIMEOUT_CODE), None)
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     ("protocol", "key", "delay_count"),
     [
@@ -41,6 +42,7 @@ def test_a_timeout_must_exceed_the_message_delays_of_its_protocol(tmp_path, prot
     assert find_warning(tmp_path, {"protocol": protocol, key: f"{wait_ms + 1} ms"}, STEADY) is None
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     "cause",
     [{"jitter": "20 %"}, {"disk": "50 ms"}, {"processing": "50 ms"}, {"handling": "80 ms"}, {"bandwidth": "64 kbit/s"}],

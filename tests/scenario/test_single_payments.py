@@ -133,6 +133,7 @@ def test_a_payment_outside_the_time_for_any_fee_is_an_error(office, day, last_da
     assert parse(write(office, *granted(office, "fees: played"), pay(day, office)), "fees")[1] == ()
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize(
     ("steps", "expect"),
     [
@@ -187,6 +188,7 @@ def test_a_payment_cannot_play_the_fee_that_was_missed_before_it(payments):
     assert "2026-07-31" in text
 
 
+@pytest.mark.sampled(5)
 @pytest.mark.parametrize("end", [step("2024-01-15", "query", "DE"), "jump: 1 year"])
 @pytest.mark.parametrize("terms", ["amount: 10 EUR", "amount: 10 EUR, fees: played"])
 def test_a_refused_payment_does_not_leave_its_fee_paid(terms, end):

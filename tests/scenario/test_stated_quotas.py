@@ -84,6 +84,7 @@ def test_a_stored_run_keeps_its_rounded_percentage():
     assert float(stored.governance.constitution.default.quota) == 0.667
 
 
+@pytest.mark.sampled(3)
 @pytest.mark.parametrize(
     ("decisions", "motion"),
     [

@@ -118,6 +118,7 @@ def test_a_default_and_a_value_that_an_option_uses_load(write, text):
     assert list_errors(write(text)) == []
 
 
+@pytest.mark.slow
 def test_a_link_has_notaries_only_in_the_option_that_uses_them(write):
     text = LINKED % ("", "", ", notaries: [EM, JP]") + "sweep: {links.bridge.proof: [notaries, hash-lock]}\n"
     scenario, _ = examine(write(text))
@@ -146,6 +147,7 @@ def test_an_unrelated_change_does_not_excuse_the_file(write):
     assert list_errors(write("extends: base.ipchain.yaml\nseed: 3\n")) == [("E209", "weight")]
 
 
+@pytest.mark.slow
 def test_a_change_that_takes_the_effect_away_is_no_error(write):
     base = write(WEIGHTED.replace("EM: {}", "EM: {weight: 2}"), "base")
     derived = write("extends: base.ipchain.yaml\ngovernance: {model: one-office-one-vote}\n")
@@ -155,6 +157,7 @@ def test_a_change_that_takes_the_effect_away_is_no_error(write):
         assert [problem.code for problem in problems] == ["W621"]
 
 
+@pytest.mark.slow
 def test_resolved_and_stored_files_load(write):
     scenario, _ = examine(write(WEIGHTED), overrides=["governance.model=one-office-one-vote"])
     resolved, problems = parse(dump_resolved_yaml(scenario), "resolved")
@@ -175,6 +178,7 @@ def test_a_resolved_file_is_checked_after_an_edit(write, capsys, sweep):
             ipchain.load_text(resolved.replace("EM: {weight: 1", "EM: {weight: 40"))
 
 
+@pytest.mark.slow
 def test_a_resolved_file_loads_although_a_change_left_a_value_without_effect(write):
     scenario = ipchain.load(write(WEIGHTED)).set("governance.model", "one-office-one-vote")
     assert ipchain.load_text(scenario.resolved()).value.offices[0].weight == 40
@@ -186,6 +190,7 @@ def test_a_comparison_with_a_seed_takes_the_seeds_of_the_command(write):
     assert comparison.seeds == ipchain.load(path).with_seeds([2, 3]).seeds == (2, 3)
 
 
+@pytest.mark.slow
 def test_the_remedy_for_a_seed_that_is_set_on_a_comparison_loads(write):
     path = write(FOUR + "seeds: 1-5\nsweep: {duration: [5 s, 6 s]}\n")
     (error,) = [problem for problem in examine(path, overrides=["seed=7"])[1] if problem.severity == "error"]
@@ -193,6 +198,7 @@ def test_the_remedy_for_a_seed_that_is_set_on_a_comparison_loads(write):
     assert scenario.compare.seeds == (7,)
 
 
+@pytest.mark.slow
 def test_a_cell_takes_the_seed_that_is_set(write):
     comparison = ipchain.load(write(FOUR + "sweep: {consensus.protocol: [raft, pbft]}\n"))
     cell = comparison.cells["pbft"].set("seed", 7).set("duration", "5 s")

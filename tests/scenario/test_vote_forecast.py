@@ -167,6 +167,7 @@ def test_a_comparison_tells_the_votes_once_for_each_constitution():
 
 
 class TestReckoning:
+    @pytest.mark.slow
     def test_a_ballot_at_the_end_of_the_vote_is_late_and_one_before_is_not(self):
         late = timed("{id: v, at: 2 min 10 s, vote: {proposal: m, ballots: {EM: yes}}}")
         assert [(one.office, one.reason) for one in forecast_votes(late).refusals] == [("EM", "too-late")]
@@ -197,6 +198,7 @@ class TestReckoning:
         )
         assert [one.reason for one in forecast_votes(twice).refusals] == ["voted-before"]
 
+    @pytest.mark.slow
     def test_what_was_adopted_before_counts_for_what_comes_after(self):
         steps = (
             "{vote: {proposal: m, ballots: {EM: yes, RU: yes}}}",

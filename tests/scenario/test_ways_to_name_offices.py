@@ -145,6 +145,7 @@ def test_an_override_may_use_either_form(written, override, meant):
     assert read(template % written, f"faults.f.{override}").faults[0].what == read(template % meant).faults[0].what
 
 
+@pytest.mark.slow
 def test_a_load_names_its_offices_with_any_of_the_keys():
     loads = {read("", f"load.{key}=QN").load for key in ("office", "offices", "at_office", "at_offices")}
     assert [load.at_offices for (load,) in loads] == [("QN",)]
@@ -163,6 +164,7 @@ def test_two_forms_at_once_and_other_meanings_stay_errors(fault):
     assert find_errors(f"faults: [{{at: 5 s, {fault}}}]")
 
 
+@pytest.mark.slow
 def test_the_workbench_is_told_of_the_twins():
     faults = describe_syntax()["scenario"]["fields"]["faults"]["item"]["fields"]
     terms = {term[0]: term for term in faults["loss"]["key"]["terms"]}

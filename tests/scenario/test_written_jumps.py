@@ -95,6 +95,7 @@ def test_a_jump_elsewhere_does_not_lengthen_the_default_period():
     assert [poll.status for poll in forecast_votes(scenario).polls] == ["lapsed"]
 
 
+@pytest.mark.slow
 def test_a_jump_without_the_key_used_no_voting_time_in_a_stored_run():
     text = dump_resolved_yaml(load(write(UNDATED_MOTION, "jump: 2 months", BALLOTS, governance="{voting_period: 9 s}")))
     older_text = "".join(line for line in text.splitlines(keepends=True) if "uses_voting_time" not in line)

@@ -93,28 +93,33 @@ def test_motions_ballots_and_deposits_must_be_delivered_in_time(steps, fault, ex
 
 
 class TestWhatStopsRequests:
+    @pytest.mark.slow
     def test_nothing_stops_a_sound_filing(self):
         found = measured(MARK)
         assert stops(found) == {("request", "file"): ""}
         assert [(one.reached, one.passed) for one in found.layers.rates] == [(1, 1)] * 4
         assert found.layers.score.strict == found.layers.score.lowest_rate == 1
 
+    @pytest.mark.slow
     def test_each_office_has_the_rates_of_what_it_received(self):
         found = measured(MARK + "  - {id: own, oppose: {right: mark, at_office: EM, by: aurora}}\n")
         assert [(rate.reached, rate.passed, rate.is_domestic) for rate in found.layers.rates] == [(2, 2, True)] * 4
         assert found.layers.by_office["EM"] == found.layers.rates
         assert [rate.reached for rate in found.layers.by_office["GB"]] == [0, 0, 0, 0]
 
+    @pytest.mark.slow
     def test_a_request_at_an_office_that_is_cut_off_to_the_end_is_not_delivered(self):
         faults = "faults:\n  - {id: cut, at: 4 s, partition: [[EM, GB], [AU]]}\n"
         alone = MARK.replace("at_office: EM", "at_office: AU")
         assert measured(alone, faults=faults).layers.stop_counts == {(TECHNICAL, NOT_DELIVERED): 1}
 
+    @pytest.mark.slow
     def test_a_request_that_is_still_open_soon_after_it_was_due_is_left_out(self):
         faults = "faults:\n  - {id: cut, at: 4 s, partition: [[EM, GB], [AU]]}\n"
         alone = MARK.replace("at_office: EM", "at_office: AU").replace("at: 5 s", "at: 55 s")
         assert measured(alone, faults=faults).find_crossings() == ()
 
+    @pytest.mark.slow
     def test_a_request_that_is_held_up_is_delivered_late_whatever_came_of_it(self):
         faults = "faults:\n  - {id: cut, at: 6 s, for: 24 s, partition: [[EM, GB], [AU]]}\n"
         late = MARK + "  - {id: renew, at: 8 s, renew: {right: mark, at_office: AU}}\n"
@@ -124,11 +129,13 @@ class TestWhatStopsRequests:
 class TestDesignations:
     EXTEND = "  - {id: widen, extend: {right: mark, at_office: EM, to: [GB, AU]}}\n"
 
+    @pytest.mark.slow
     def test_each_office_that_is_asked_answers_for_itself(self):
         found = measured(MARK + self.EXTEND)
         assert stops(found)["designation", "GB"] == stops(found)["designation", "AU"] == ""
         assert found.layers.by_office["GB"][3].passed == 1
 
+    @pytest.mark.slow
     def test_an_office_that_does_not_keep_the_kind_has_no_place_for_it(self):
         patent = MARK.replace("trade-mark", "patent").replace(", nice_classes: [9]", "").replace("EM", "GB")
         extend = "  - {id: widen, extend: {right: mark, at_office: GB, to: [EM, AU]}}\n"
@@ -136,18 +143,21 @@ class TestDesignations:
         assert stops(found)["designation", "EM"] == "kind-not-kept"
         assert stops(found)["designation", "AU"] == ""
 
+    @pytest.mark.slow
     def test_an_office_that_is_cut_off_never_heard_of_it(self):
         faults = "faults:\n  - {id: cut, at: 6 s, partition: [[EM, GB], [AU]]}\n"
         found = measured(MARK + self.EXTEND.replace("{id: widen,", "{id: widen, at: 8 s,"), faults=faults)
         assert stops(found)["designation", "AU"] == NOT_DELIVERED
         assert stops(found)["designation", "GB"] == ""
 
+    @pytest.mark.slow
     def test_a_designation_that_is_held_up_is_delivered_late(self):
         faults = "faults:\n  - {id: cut, at: 6 s, for: 24 s, partition: [[EM, GB], [AU]]}\n"
         found = measured(MARK + self.EXTEND.replace("{id: widen,", "{id: widen, at: 8 s,"), faults=faults)
         assert stops(found)["designation", "AU"] == DELIVERED_LATE
         assert stops(found)["designation", "GB"] == ""
 
+    @pytest.mark.slow
     def test_an_answer_that_takes_longer_than_the_offices_review_is_late(self):
         """Planted: the same trace, with an office that had promised to need no time."""
         result = played(MARK + self.EXTEND, offices="EM, GB, AU")
@@ -164,6 +174,7 @@ class TestDesignations:
         )
         assert stops(Interoperability(patient, slow))["designation", "AU"] == ""
 
+    @pytest.mark.slow
     def test_an_office_that_never_answers_is_stopped_by_organisation(self):
         result = played(MARK + self.EXTEND, offices="EM, GB, AU")
         slow = [
@@ -175,6 +186,7 @@ class TestDesignations:
         assert stops(found)["designation", "AU"] == NOT_ANSWERED
         assert (ORGANISATIONAL, NOT_ANSWERED) in found.layers.stop_counts
 
+    @pytest.mark.slow
     def test_shares_of_several_owners_are_unjudged(self):
         share = "  - {id: half, assign: {right: mark, at_office: EM, from: aurora, to: borealis, share: 1/2}}\n"
         found = measured(MARK + share + self.EXTEND)
@@ -193,11 +205,13 @@ class TestCertificates:
     def test_a_status_that_means_the_same_passes(self):
         assert stops(measured(MARK + self.CERTIFY))["certificate", "check"] == ""
 
+    @pytest.mark.slow
     def test_an_opposed_mark_is_pending_at_one_office_and_ended_at_the_other(self):
         found = measured(MARK + self.OPPOSE + self.CERTIFY)
         assert stops(found)["certificate", "check"] == STATUS_MISREAD
         assert found.layers.stop_counts == {(SEMANTIC, STATUS_MISREAD): 1}
 
+    @pytest.mark.slow
     def test_an_office_whose_marks_are_opposed_after_registration_has_no_such_status(self):
         found = measured((MARK + self.OPPOSE + self.CERTIFY).replace("GB", "DE"), offices="EM, DE, AU")
         assert stops(found)["certificate", "check"] == NO_STATUS_CODE
@@ -207,6 +221,7 @@ class TestCertificates:
         found = measured(MARK + self.CERTIFY.replace("GB", "EM"))
         assert ("certificate", "check") not in stops(found)
 
+    @pytest.mark.slow
     def test_a_changed_row_of_the_table_changes_what_is_understood(self):
         """Planted: UKIPO maps opposed marks as EUIPO does."""
         result = played(MARK + self.OPPOSE + self.CERTIFY)
@@ -218,6 +233,7 @@ class TestCertificates:
 
 
 class TestDeliveries:
+    @pytest.mark.slow
     def test_lost_and_unsound_messages_do_not_pass(self):
         result = played(MARK)
         sound = count_deliveries(result.trace.records)
@@ -243,6 +259,7 @@ class TestDeadlines:
     def claims(self, steps, **options):
         return [(one.kind, one.is_in_time_without_delay, one.is_in_time) for one in measured(steps, **options).claims]
 
+    @pytest.mark.slow
     def test_a_priority_claimed_on_the_last_day_is_in_time(self):
         (claim,) = measured(self.EARLIER + self.JUMP + self.CLAIM).claims
         assert claim == DeadlineClaim(
@@ -286,6 +303,7 @@ class TestDeadlines:
         assert self.claims(steps + night.replace("1 day", "15 days"), faults=faults, duration="3 min") == lost
         assert self.claims(steps + night, faults=f"{faults}dated_by: order\n", duration="3 min") == lost
 
+    @pytest.mark.slow
     def test_an_opposition_has_the_offices_window(self):
         (claim,) = measured(MARK + TestCertificates.OPPOSE).claims
         assert (claim.kind, claim.last_day, claim.is_in_time) == (ClaimKind.OPPOSITION, date(2026, 4, 15), True)
@@ -304,6 +322,7 @@ class TestDeadlines:
         (claim,) = measured(steps).claims
         assert (claim.kind, claim.last_day, claim.is_in_time) == (ClaimKind.RENEWAL, date(2036, 7, 15), in_time)
 
+    @pytest.mark.slow
     def test_a_refusal_has_the_madrid_months(self):
         patent = MARK.replace("trade-mark", "patent").replace(", nice_classes: [9]", "").replace("EM", "GB")
         extend = "  - {id: widen, extend: {right: mark, at_office: GB, to: [EM], route: direct}}\n"
@@ -337,6 +356,7 @@ class TestReplayAndLosses:
         + ("  - {id: allow, license: {right: mark, at_office: EM, from: aurora, to: borealis, territory: [EM]}}\n")
     )
 
+    @pytest.mark.slow
     def test_the_registers_made_again_show_what_the_offices_showed(self):
         result = played(self.STEPS)
         profiles = {office.code: office.legal for office in result.scenario.offices}
@@ -349,6 +369,7 @@ class TestReplayAndLosses:
             view = again.registers.build_view(event.right, date(2026, 1, 15))
             assert (view.owners, view.licensees, view.statuses) == (event.owners, event.licensees, event.statuses)
 
+    @pytest.mark.slow
     def test_each_office_with_a_record_has_a_route_to_every_other(self):
         found = measured(self.STEPS)
         assert found.record_count == 3

@@ -26,6 +26,7 @@ def extension(day, name, origin, office, route):
     return {"at": day, "id": name, "extend": {"right": "lamp", "at_office": origin, "to": [office], "route": route}}
 
 
+@pytest.mark.slow
 def test_a_refused_designation_stays_without_effect_after_a_direct_filing():
     result = run(
         ["CH", "AU", "IB"],
@@ -47,6 +48,7 @@ def test_a_surrendered_filing_stays_ended_after_a_new_one():
     assert result.metrics["effective_share"].value == 1
 
 
+@pytest.mark.slow
 def test_a_designation_of_unknown_membership_is_an_unknown_target_and_gives_no_share():
     result = run(["EM", "IB", "MT"], extension("2027-03-11", "malta", "EM", "MT", "hague"))
     assert result.ask("legal_effect", "malta").value == {"MT": "unknown"}

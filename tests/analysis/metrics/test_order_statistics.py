@@ -44,6 +44,7 @@ def test_equal_runs_give_their_value_as_the_interval():
     assert (estimate.interval.low, estimate.value, estimate.interval.high) == (7, 7, 7)
 
 
+@pytest.mark.slow
 def test_ties_do_not_lower_the_coverage():
     intervals = [estimate_median(sample).interval for sample in product((1, 2, 50), repeat=6)]
     assert sum(interval.low <= 2 <= interval.high for interval in intervals) >= 0.95 * len(intervals)

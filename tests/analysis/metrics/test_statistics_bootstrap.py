@@ -167,6 +167,7 @@ def test_another_unit_or_origin_moves_the_interval_and_nothing_else(values, stat
         assert (moved.low, moved.high) == (factor * plain.low + shift, factor * plain.high + shift)
 
 
+@pytest.mark.slow
 def test_a_median_lies_between_numbers_that_were_seen():
     found = compute_estimate(SKEWED, dice(), MEDIAN)
 
@@ -259,6 +260,7 @@ def test_what_makes_no_sense_is_refused():
 # ---- how many more ------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_more_runs_grow_with_the_square_of_the_width():
     found = compute_estimate(SKEWED, dice())
     told = compute_precision(found)

@@ -33,6 +33,7 @@ def test_the_interval_of_a_comparison_is_that_of_its_differences():
     assert found.test == run_sign_flip_test(DIFFERENCES, dice())
 
 
+@pytest.mark.slow
 def test_same_seeds_see_a_difference_that_separate_intervals_do_not():
     """What pairing is for: the seeds differ by far more than the cells."""
     baseline = {seed: (seed * 7919) % 997 for seed in range(30)}
@@ -99,6 +100,7 @@ def test_the_exact_p_value_is_scipys(call, values):
     assert float(found.p) == SCIPY[call]
 
 
+@pytest.mark.slow
 def test_the_default_thirty_seeds_are_counted_not_drawn():
     stream = dice()
     found = run_sign_flip_test([seed - 10 for seed in range(31)], stream)

@@ -102,6 +102,7 @@ def test_a_consortium_without_a_quorum_has_nothing_to_stop():
     assert found.min_link_cut == ()
 
 
+@pytest.mark.slow
 def test_a_line_that_carries_one_way_only_is_no_line():
     scenario = load("cable-cut")
     codes = [office.code for office in scenario.offices]

@@ -57,6 +57,7 @@ def find_outcome(result, step):
     return next(event.outcome for _, event in result.trace if type(event) is StepDecided and event.step == step)
 
 
+@pytest.mark.slow
 def test_three_extensions_in_one_block_get_three_answers(run):
     steps = [extend(f"to-{office.lower()}", "3 s", office) for office in ("JP", "KR", "US")]
     result = run(*steps, block_interval="5 s")
@@ -81,6 +82,7 @@ def test_a_division_and_its_parent_are_each_answered_once(run):
     assert list_answers(result) == [("KR", "mark", ""), ("JP", "mark", ""), ("JP", "mark/2", "")]
 
 
+@pytest.mark.slow
 def test_an_office_that_refused_answers_a_new_designation(run):
     mark = "kind: trade-mark, words: NOVA, nice_classes: [9]"
     result = run(
@@ -114,6 +116,7 @@ def test_an_answer_refused_during_a_suspension_is_given_again_after_readmission(
     assert find_outcome(result, "first") == "accepted"
 
 
+@pytest.mark.slow
 def test_an_answer_that_is_due_while_the_office_has_no_key_follows_with_the_new_key(run):
     result = run(extend("first", "8 s", "JP"), fault="at: 4 s, for: 12 s, key: {office: JP, event: revoked}")
 
@@ -121,6 +124,7 @@ def test_an_answer_that_is_due_while_the_office_has_no_key_follows_with_the_new_
     assert find_outcome(result, "first") == "accepted"
 
 
+@pytest.mark.slow
 def test_an_answer_signed_with_a_replaced_key_counts_once_it_is_signed_again(run):
     steps = (extend("first", "3 s", "JP"), "at: 12 s, rotate-key: {at_office: JP}")
     result = run(*steps, offices=SLOW_JP, fault="at: 11 s, for: 4 s, pause: [EM, KR, US]")

@@ -65,6 +65,7 @@ def test_a_client_of_a_closed_loop_waits_for_its_request_also_through_a_crash():
     assert requests[-1]["due_us"] > 5_000_000
 
 
+@pytest.mark.slow
 def test_a_table_is_replayed_in_the_order_and_spacing_of_its_dates(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "acts.csv").write_text(ACTS, encoding="cp1252")

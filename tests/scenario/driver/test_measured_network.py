@@ -38,6 +38,7 @@ def test_each_direction_has_the_delays_and_the_loss_of_its_rows(measured):
     assert (shares("QM", "QO"), shares("QO", "QM"), shares("QO", "QN")) == ({30_000: 1}, {40_000: 1}, {5_000: 1})
 
 
+@pytest.mark.slow
 def test_the_order_of_the_rows_does_not_change_a_run_and_its_text_stands_alone(measured):
     assert ipchain.run(measured()).trace_hash == ipchain.run(measured(ROWS[::-1])).trace_hash
     links = ipchain.load(self_contained(measured().value)).value.network.links

@@ -42,6 +42,7 @@ def test_a_bloc_votes_as_one_and_loses_with_each_no():
     assert [one.finding.name for _, one in facts.expectation_verdicts if not one.built_in] == ["HOLDS", "DOES_NOT_HOLD"]
 
 
+@pytest.mark.slow
 def test_a_delay_beyond_the_vote_is_an_absence():
     facts = RunFacts(played("quota: 2/3", "{delay: 10 days}", 5))
     assert ([one.outcome for one in facts.motions.generated], facts.motions.ballots) == (["lapsed"] * 5, ())
