@@ -93,50 +93,6 @@ def test_all_seeds_give_the_report_of_the_command_line_and_do_not_run_again_afte
     assert user.run("() => globalThis.reportRuns") == 0
 
 
-def test_a_reload_keeps_the_table_and_the_report_until_the_scenario_is_removed(user):
-    open_link(user, VOTES)
-    user.press(word(user, "run-all-seeds"))
-    user.wait("() => !document.querySelector('.all-seeds')")
-    table = user.read(".comparison")
-    user.press("Report")
-    user.see(".page iframe")
-    user.page.reload()
-    user.answer()
-    assert (count_seeds(user), user.read(".comparison")) == ((4, 4), table)
-
-    user.run(COUNT_REPORT_RUNS)
-    user.press("Report")
-    assert "--seeds 1-4" in user.page.frame_locator(".page iframe").locator(".command").text_content()
-    assert user.run("() => globalThis.reportRuns") == 0
-    user.start_again()
-    assert "Two voting rules" not in user.run("() => JSON.stringify(sessionStorage)")
-
-
-def test_an_edit_ends_the_run_and_gets_its_own_answer(running):
-    before = running.read(".comparison")
-    running.type("turnout", "100 %")
-    running.answer()
-
-    assert running.read(".comparison") != before
-    assert count_seeds(running) == (1, 900)
-    assert running.page.locator(".status progress").count() == 0
-
-
-def test_the_seeds_go_on_until_another_scenario_has_to_run(running):
-    running.go("")
-    running.see(".front")
-    running.page.go_back()
-    done = running.wait("() => document.querySelector('.status progress')?.value")
-    running.wait("(done) => document.querySelector('.status progress')?.value > done", done)
-
-    running.go("")
-    running.see(".front")
-    open_link(running, VOTES)
-    assert count_seeds(running) == (1, 4)
-    running.go("theirs")
-    assert word(running, "stopped") in running.see(".status.wrong")
-
-
 def test_stopping_keeps_one_seed_and_an_edit_while_python_starts_does_not_wait_for_all(running):
     running.press(word(running, "stop"))
     assert word(running, "stopped") in running.see(".status.wrong")

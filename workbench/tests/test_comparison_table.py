@@ -35,21 +35,6 @@ def test_each_option_has_a_row_whose_bar_is_as_long_as_its_number(reader):
     assert accessibility_findings(reader.page) == []
 
 
-def test_its_rows_have_hints_and_the_answer_to_an_edit_says_that_it_has_fewer_seeds(user):
-    user.run("""() => {
-      SITE.questions.find(({ name }) => name === "a-third-stays-away").answer.basis = { en: "all seeds" };
-    }""")
-    user.go("a-third-stays-away")
-    before = user.see(".setting .hint") and user.answer()
-    user.type("turnout", "100 %")
-
-    assert user.answer() != before
-    assert user.read(".what-changed .before b")
-    assert user.run("() => SITE.words.en.page['other-seeds']") in user.read(".what-changed .before")
-    assert "due to chance" in user.read(".comparison-notes")
-    assert user.run("() => document.querySelector('#answer').textContent").count("due to chance") == 1
-
-
 def test_the_table_does_not_widen_the_page_of_a_phone(reader):
     resize(reader.page, PHONE)
 

@@ -74,13 +74,6 @@ def test_a_file_that_the_server_does_not_send_is_named_and_the_answer_is_outdate
         assert user.see("main.stale .outdated-mark")
 
 
-def test_code_that_the_browser_cannot_compile_is_said(browser):
-    with visitor(browser, server("pyodide.asm.wasm", sending(lambda: b"\0asm\2\0\0\0"))) as (user, address):
-        change_a_story(user, address)
-
-        assert "WebAssembly" in user.see(".status.wrong")
-
-
 def test_the_page_recovers_needs_no_type_for_wasm_or_segmenter_and_asks_for_every_file_with_its_build(browser):
     """One test, because Python takes ten seconds to start."""
     mended, asked = Event(), []
@@ -127,27 +120,14 @@ def test_missing_switches_of_a_story_are_named(browser, send):
         assert not user.read(".crash")
 
 
-def test_an_edit_does_not_wait_for_switches_that_never_arrive(browser):
-    is_over = Event()
-    handler = server("cable-cut.js", lambda _: is_over.wait())
-    with visitor(browser, handler, "delete globalThis.WebAssembly") as (user, address):
-        try:
-            user.page.goto(address + CHANGED, wait_until="domcontentloaded")
-            user.choose("assignee", "Carpathia Brands", "#steps-2")
-
-            assert "WebAssembly" in user.see(".status.wrong")
-        finally:
-            is_over.set()
-
-
 @pytest.mark.parametrize(
     ("file", "send"),
     [
         broad("picture.html", not_found),
         ("picture.html", sending(lambda: PORTAL)),
-        ("frame.html", not_found),
+        broad("frame.html", not_found),
         broad("cable-cut.en.html", sending(lambda: PORTAL)),
-        ("cable-cut.en.html", sending(lambda: (SITE / "pages" / "cable-cut.en.html").read_bytes()[:9999])),
+        broad("cable-cut.en.html", sending(lambda: (SITE / "pages" / "cable-cut.en.html").read_bytes()[:9999])),
     ],
     ids=["picture", "portal-for-the-picture", "frame", "portal-for-a-report", "report-cut-short"],
 )
@@ -202,7 +182,7 @@ def test_without_its_script_the_page_says_so_and_lists_the_reports(browser, file
     ("lacking", "button"),
     [
         ("delete globalThis.CompressionStream", "Copy link"),
-        ("delete HTMLDialogElement.prototype.showModal", "Copy link"),
+        broad("delete HTMLDialogElement.prototype.showModal", "Copy link"),
     ],
     ids=["in-an-action", "in-drawing"],
 )

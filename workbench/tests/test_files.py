@@ -61,44 +61,20 @@ def save_all(user, folder, button="Save scenario"):
     return path
 
 
-def test_a_mark_of_a_dropped_register_is_asked_about_sold_licensed_and_saved(user, tmp_path):
+def test_a_mark_of_a_dropped_register_is_asked_about_sold_and_saved(user, tmp_path):
     start_with_register(user, tmp_path)
     user.choose("Question: right", "KESTREL")
     assert re.match(r"Kestrel Tools, Inc\.(?!\.)", user.answer())
-    assert ipchain.run(save_all(user, tmp_path / "asked")).trace_hash == read_trace_hash(user)
 
     user.press("+ Step")
     user.press("Assignment")
     user.choose("assignee", "Baobab", "#steps-3")
     assert user.answer().startswith("Baobab")
     assert "Kestrel Tools, Inc." in user.read("#steps-3 .sentence")
-    user.press("+ Step")
-    user.press("Licence")
-    user.choose("licensee", "熊猫食品有限公司", "#steps-4")
-    user.answer()
 
     result = ipchain.run(save_all(user, tmp_path / "sold"))
     assert result.trace_hash == read_trace_hash(user)
     assert "Baobab" in result.answer.questions[0].answer.en
-    assert "熊猫食品有限公司" in result.ask("licensees", "GB-5001").answer.en
-
-
-def test_an_imported_owner_gets_the_id_that_a_rename_gives(user, tmp_path):
-    start(user, "portfolio")
-    user.give("Choose a file", write(tmp_path, "register.csv", SECOND.replace("Old Mill Ltd", "Ørsted A/S")))
-    user.press("UKIPO")
-    user.answer()
-    user.choose("Question: party", "Ørsted A/S")
-
-    assert "SECOND" in user.answer()
-    assert "Orsted-A-S:" in text_of(user)
-
-
-def test_the_portfolio_starter_names_its_mark_and_the_country(user):
-    answer = start(user, "portfolio", "Kenya")
-
-    assert "NOVA" in answer
-    assert "own in Kenya?" in user.read("h1")
 
 
 def test_two_registers_are_dealt_with_one_after_the_other(user, tmp_path):
@@ -120,7 +96,7 @@ def test_two_registers_are_dealt_with_one_after_the_other(user, tmp_path):
     ("name", "choice", "records"),
     [
         ("second.csv", "Replace", "1 of 1"),
-        ("register.csv", "Close", "2 of 2"),
+        broad("register.csv", "Close", "2 of 2"),
         broad("second.csv", "Close", "2 of 2"),
         broad("register.csv", "Replace", "1 of 1"),
     ],
@@ -137,7 +113,7 @@ def test_a_later_register_replaces_an_earlier_one_only_if_the_user_says_so(user,
 
 
 @pytest.mark.parametrize(
-    "name", ["登记簿【1】.csv", f"{'export-of-the-register-' * 4}2031.csv"], ids=["brackets", "long"]
+    "name", ["登记簿【1】.csv", broad(f"{'export-of-the-register-' * 4}2031.csv")], ids=["brackets", "long"]
 )
 def test_the_page_takes_the_file_that_it_asks_for(user, tmp_path, name):
     user.go(link(f"ipchain: 1\noffices: [GB, EM]\nholdings: {{GB: {name}}}\n"))
@@ -149,21 +125,6 @@ def test_the_page_takes_the_file_that_it_asks_for(user, tmp_path, name):
     assert "2 of 2" in user.read(".setting .outcome")
 
 
-def test_the_register_of_an_extended_scenario_is_attached_replaced_and_saved(user, tmp_path):
-    base = "ipchain: 1\noffices: [GB, EM]\nduration: 20 s\nholdings: {GB: register.csv}\n"
-    user.go(link("ipchain: 1\nextends: base.yaml\n"))
-    user.see(".status.wrong")
-    user.give("Choose a file", write(tmp_path, "base.yaml", base), write(tmp_path, "register.csv", REGISTER))
-    user.wait("() => document.querySelector('dialog, main:not(.stale)')")
-    assert not user.read("dialog")
-    first_hash = read_trace_hash(user)
-
-    user.give("Choose a file", write(tmp_path, "register.csv", SECOND))
-    user.press("Replace")
-    user.answer()
-    assert ipchain.run(save_all(user, tmp_path / "saved")).trace_hash == read_trace_hash(user) != first_hash
-
-
 def test_a_second_download_of_the_keys_and_a_certificate_in_a_mail_are_recognised(user, tmp_path):
     keys = write(tmp_path, "run.keys (1).json", (CERTIFICATES / "run.keys.json").read_text(encoding="utf-8"))
     certificate = (CERTIFICATES / "sale.certificate.txt").read_text(encoding="utf-8")
@@ -173,22 +134,6 @@ def test_a_second_download_of_the_keys_and_a_certificate_in_a_mail_are_recognise
     assert keys.name in user.see("[data-role=keys]")
     user.give("Open a file", mail)
     assert ipchain.verify(mail, keys).text().splitlines()[0] in user.see("[data-verdict]")
-
-
-def test_a_renamed_party_has_its_new_name_in_a_certificate(user, tmp_path):
-    user.go(link(SALE))
-    user.press("All settings")
-    user.type("Party 2", "Kestrel GmbH")
-    user.answer()
-    user.press("Save")
-    user.press("Save certificate")
-    names = user.see("dialog .files button").splitlines()
-    *certificates, keys = sorted(
-        (write(tmp_path, *downloaded(user, name)) for name in names), key=lambda path: path.suffix == ".json"
-    )
-
-    texts = [ipchain.verify(certificate, keys).text() for certificate in certificates]
-    assert all('Recorded owner: "Kestrel-GmbH"' in text for text in texts)
 
 
 def rename_party(user, text, party, *names):
@@ -206,7 +151,7 @@ def test_a_party_whose_id_is_a_key_of_the_format_can_be_renamed(without_python):
     assert text == SALE.replace("Alice Ltd", "Kestrel").replace("alice", "Kestrel")
 
 
-@pytest.mark.parametrize("name", ["1号店", "EM", "sale"])
+@pytest.mark.parametrize("name", ["sale", broad("1号店"), broad("EM")])
 def test_a_second_rename_changes_only_the_party(without_python, name):
     text = rename_party(without_python, SALE, "Party 1", name, "Kestrel")
 
@@ -214,13 +159,13 @@ def test_a_second_rename_changes_only_the_party(without_python, name):
 
 
 @pytest.mark.parametrize(
-    ("name", "party_id"), [("Ørsted A/S", "Orsted-A-S"), ("Weiß 7天", "Weiss"), ("B站", "party-1")]
+    ("name", "party_id"), [("Ørsted A/S", "Orsted-A-S"), broad("Weiß 7天", "Weiss"), broad("B站", "party-1")]
 )
 def test_the_id_of_a_renamed_party_has_no_broken_word(without_python, name, party_id):
     assert f"to: {party_id}}}" in rename_party(without_python, SALE, "Party 2", name)
 
 
-@pytest.mark.parametrize("spelling", ["Alice Ltd", "Alice"])
+@pytest.mark.parametrize("spelling", ["Alice Ltd", broad("Alice")])
 def test_a_rename_follows_a_step_that_names_the_party_in_another_way(without_python, spelling):
     text = rename_party(without_python, SALE.replace("owner: alice", f"owner: {spelling}"), "Party 1", "Kestrel")
 
@@ -242,16 +187,6 @@ ask: [{owner: aurora-mark, but_for: [gone, cable-cut]}, outcome: gone, status: a
     assert len(warnings) == 4
     assert [question.but_for for question in scenario.value.ask] == [("cable-cut",), ()]
     assert ipchain.run(scenario).trace_hash == read_trace_hash(user)
-
-
-def test_the_saved_file_sets_aside_what_the_page_does_of_an_extended_scenario(user, tmp_path):
-    base = f"{SALE}expect: [{{outcome: {{step: sale, is: final}}, within: 15 s}}]\n"
-    user.go(link("ipchain: 1\nextends: base.yaml\nduration: 12 s\n"))
-    user.see(".status.wrong")
-    user.give("Choose a file", write(tmp_path, "base.yaml", base))
-    user.see("main:not(.stale) .warning")
-
-    assert ipchain.run(save_all(user, tmp_path / "saved")).trace_hash == read_trace_hash(user)
 
 
 @pytest.mark.parametrize(

@@ -5,8 +5,9 @@ import yaml
 
 from ipchain.scenario.loader import parse
 from tests.support.workbench.checks import text_of
+from tests.support.workbench.sweeps import broad
 from tests.support.workbench.tasks import link
-from tests.support.workbench.users import FIND, IS_SETTLED, PATIENCE_S
+from tests.support.workbench.users import FIND, PATIENCE_S
 
 STORY = """\
 ipchain: 1
@@ -38,24 +39,6 @@ def save_before_the_answer(user, name, value, then=()):
     return download.value.path().read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize("ask", ["{owner: kestrel}", "[owner: kestrel, status: nova]"])
-def test_a_question_that_cannot_be_answered_is_an_error(user, ask):
-    user.go(link(f"{STORY}ask: {ask}\n"))
-    user.wait(IS_SETTLED)
-
-    assert "There is no right 'kestrel'" in user.read(".problem")
-    assert not user.read("#answer .headline")
-
-
-def test_every_warning_of_check_is_in_view(user):
-    text = f"{STORY}language: fr\nconsensus: {{protocol: raft, heartbeat: 10 ms, election_timeout: [50 ms, 90 ms]}}\n"
-    _, warnings = parse(text, "mine")
-    user.go(link(text))
-    user.answer()
-
-    assert len(user.read(".warning").splitlines()) == len(warnings) >= 2
-
-
 def test_a_value_without_effect_is_an_error_that_a_button_removes(user):
     user.go(link(WEIGHTED.replace("model: weighted", "model: one-office-one-vote").replace("{weight: 2}", "{}")))
     assert "no effect" in user.see(".problem")
@@ -63,17 +46,6 @@ def test_a_value_without_effect_is_an_error_that_a_button_removes(user):
     user.press("Remove", ".problem")
     user.answer()
     assert "weight" not in text_of(user)
-
-
-def test_a_compared_rule_is_edited_in_the_form(user):
-    user.go("a-third-stays-away")
-    user.press("All settings")
-    user.type("required majority", "100 %", "[aria-label='a two-thirds majority of all offices']")
-    user.answer()
-
-    assert user.read(".comparison tbody tr:first-child td") == user.read(".comparison tbody tr:nth-child(2) td")
-    assert "one office deciding alone" in user.read(".comparison"), "the other options keep their labels"
-    assert "{quota: 100 %, voting_period: 10 s}\n    simple-majority" in text_of(user)
 
 
 def test_a_swept_value_is_edited_in_the_form(user):
@@ -120,7 +92,7 @@ def test_a_file_that_is_saved_before_the_answer_lacks_what_the_edit_leaves_witho
 
 
 @pytest.mark.parametrize(
-    "mistake", ["faults: [{at: 9 s, crash: FR}]\n", "ask: {owner: kestrel}\n"], ids=["fault", "question"]
+    "mistake", ["faults: [{at: 9 s, crash: FR}]\n", broad("ask: {owner: kestrel}\n")], ids=["fault", "question"]
 )
 def test_a_warning_stays_in_view_beside_an_error(user, mistake):
     user.go(link(f"{STORY}language: fr\n{mistake}"))

@@ -89,18 +89,18 @@ def test_a_story_is_found_by_typing_germany(page, user):
     ("sought", "one", "not_this"),
     [
         ("德国", "goods-at-customs", "priority-outage"),
-        ("优先权", "priority-outage", "cable-cut"),
-        ("优先权停机", "priority-outage", "goods-at-customs"),
+        broad("优先权", "priority-outage", "cable-cut"),
+        broad("优先权停机", "priority-outage", "goods-at-customs"),
         ("priority downtime", "priority-outage", "goods-at-customs"),
-        ("japan PRIORITY", "priority-outage", "cable-cut"),
-        ("licenses", "cable-cut", "a-third-stays-away"),
-        ("trademark", "goods-at-customs", "a-third-stays-away"),
+        broad("japan PRIORITY", "priority-outage", "cable-cut"),
+        broad("licenses", "cable-cut", "a-third-stays-away"),
+        broad("trademark", "goods-at-customs", "a-third-stays-away"),
         broad("trademark", "goods-at-customs", "double-sale"),
         broad("patent", "double-sale", "goods-at-customs"),
-        ("united kingdom", "goods-at-customs", "priority-outage"),
+        broad("united kingdom", "goods-at-customs", "priority-outage"),
         ("lamps", "goods-at-customs", "cable-cut"),
         ("DE", "goods-at-customs", "a-third-stays-away"),
-        ("UK", "goods-at-customs", "priority-outage"),
+        broad("UK", "goods-at-customs", "priority-outage"),
         ("estonia", "three-offices", "priority-outage"),
     ],
 )
@@ -193,7 +193,13 @@ def test_that_can_be_done_by_keyboard_on_a_phone_and_any_name_stays_text(page):
 
 @pytest.mark.parametrize(
     ("typed", "first"),
-    [("GE", "Georgia"), ("uk", "United Kingdom UKIPO"), ("south korea", "KIPO"), ("cote d", "Ivoire"), ("eu", "EUIPO")],
+    [
+        ("GE", "Georgia"),
+        ("cote d", "Ivoire"),
+        broad("uk", "United Kingdom UKIPO"),
+        broad("south korea", "KIPO"),
+        broad("eu", "EUIPO"),
+    ],
 )
 def test_the_slot_finds_an_office_by_country_code_or_name(page, user, typed, first):
     begin(user, "power")
@@ -251,19 +257,6 @@ def test_another_country_in_the_question_moves_the_story_and_one_in_a_step_joins
     assert (offered, findings) == ([["Kenya", "law not on file"]], [])
     assert (joined.offices[-1].code, joined.steps[0].act.at_office) == ("KE", "KE")
     assert "KE" not in user.run(KEPT), "one Undo takes back both"
-
-
-def test_a_mark_at_an_office_without_marks_is_refused_in_sight_and_the_title_fits_any_day(page, user):
-    begin(user, "status")
-    page.keyboard.type("NOVA\nEPO\n")
-    user.answer()
-    user.type("Question: date", "1 May 2030")
-
-    user.answer()
-    assert "refused" in user.read(".because dd > p:first-child")
-    assert "2036" not in page.title()
-    assert "EPO" in page.title()
-    assert not user.read(".expectations"), "it has none"
 
 
 def test_the_members_of_a_consortium_are_found_by_country(user):

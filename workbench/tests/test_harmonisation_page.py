@@ -3,6 +3,7 @@
 import pytest
 
 from tests.support.workbench.checks import accessibility_findings, is_wider_than_the_screen
+from tests.support.workbench.sweeps import broad
 from tests.support.workbench.users import PHONE, SITE, Keyboard, resize
 
 CLOSING_QUESTION = "Should ledger entries count as recordal?"
@@ -51,7 +52,7 @@ def test_the_keyboard_reaches_a_cell_and_its_story_on_a_phone(page):
     assert "Yes" in user.answer()
 
 
-@pytest.mark.parametrize(("language", "name", "save"), [("zh", "中文", "保存为 TSV"), ("en", "", "Save as TSV")])
+@pytest.mark.parametrize(("language", "name", "save"), [("zh", "中文", "保存为 TSV"), broad("en", "", "Save as TSV")])
 def test_the_table_is_saved_in_the_language_of_the_page(page, user, language, name, save):
     user.go("/harmonisation/no-such-cell")
     if name:

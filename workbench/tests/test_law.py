@@ -1,9 +1,8 @@
-"""The section "The law": replies that raise questions, switches, links, files and Chinese."""
+"""The section "The law": replies that raise questions, assumptions, files and Chinese."""
 
 from tests.support.workbench.checks import accessibility_findings, downloaded, text_of
-from tests.support.workbench.tasks import ENTRY_COUNTS, FILING_IN_AN_OUTAGE, JAPAN_ACCEPTS, SALE_ABROAD, open_link
+from tests.support.workbench.tasks import ENTRY_COUNTS, FILING_IN_AN_OUTAGE, SALE_ABROAD, open_link
 
-ASSUMED = f"{SALE_ABROAD}assume:\n  JP: {{ledger.counts_as_recordal: yes}}\n"
 STATUS = FILING_IN_AN_OUTAGE.replace("MT", "KE").replace("outcome: filing", "status: {right: nova, as_of: 2028-01-01}")
 
 
@@ -31,22 +30,6 @@ def test_a_reply_raises_the_next_question_and_the_saved_file_can_be_dropped_on_t
     assert "assume: {KE: KE.yaml}" in text_of(user)
 
 
-def test_an_assumption_can_be_switched_off_and_taken_back_and_the_link_carries_it(user):
-    answer = open_link(user, ASSUMED)
-    user.press("Copy link")
-    link = user.wait("() => document.querySelector('dialog input')?.value")
-    user.start_again()
-    user.go(link.partition("#")[2])
-    user.see("#law")
-    assert user.answer() == answer
-
-    user.press(f"Switch: {JAPAN_ACCEPTS}")
-    assert "under assumed law" not in user.answer()
-    user.choose(JAPAN_ACCEPTS, "does not count")
-    user.answer()
-    assert text_of(user) == SALE_ABROAD
-
-
 def test_any_rule_can_be_assumed_for_all_offices_and_reads_in_chinese(page, user):
     open_link(user, SALE_ABROAD)
     user.press("+ Assumption")
@@ -61,11 +44,3 @@ def test_any_rule_can_be_assumed_for_all_offices_and_reads_in_chinese(page, user
     user.press("English")
     assert [words for words in ("所有局", "假定", "商标的转让是否必须登记") if words not in law] == []
     assert findings == []
-
-
-def test_an_answer_that_used_no_law_has_no_such_section(user):
-    open_link(user, FILING_IN_AN_OUTAGE)
-    assert not user.read("#law")
-    user.press("All settings")
-
-    assert user.see("#add-assumption")

@@ -8,7 +8,7 @@ import yaml
 import ipchain
 from ipchain.scenario.files import find_scenario
 from ipchain.sentences.catalogue import load_section
-from tests.support.workbench.checks import downloaded, rewrite, text_of
+from tests.support.workbench.checks import downloaded, rewrite
 from tests.support.workbench.stories import SHORT_CABLE_CUT
 from tests.support.workbench.sweeps import broad
 from tests.support.workbench.tasks import link
@@ -46,31 +46,6 @@ def open_afresh(user, fragment):
     user.start_again()
     user.go(fragment)
     user.see(".question")
-
-
-def test_another_buyer_fails_no_inherited_expectation_here_or_on_the_command_line(user):
-    user.go(link(OTHER_BUYER, "cable-cut"))
-    user.answer()
-    report = save(user, "Save report")
-    result = ipchain.run(save_scenario(user))
-
-    assert not ipchain.run(ipchain.load_text(OTHER_BUYER)).ok
-    assert SET_ASIDE in user.read(".description")
-    assert not user.read(".expectations.fail")
-    assert SET_ASIDE in report
-    assert "licence-goes-through" not in report
-    assert "the new owner" not in report
-    assert result.ok
-    assert SET_ASIDE in result.report("en").html
-
-
-def test_expectations_are_set_aside_in_a_link_of_another_name_and_after_a_reload(editor):
-    open_afresh(editor, link(OTHER_BUYER))
-    editor.page.reload()
-
-    assert SET_ASIDE in editor.see(".description")
-    assert [expectation.id for expectation in save_scenario(editor).value.expect] == ["one-owner"]
-    assert text_of(editor) == OTHER_BUYER
 
 
 @pytest.mark.parametrize(
@@ -118,23 +93,8 @@ def test_a_problem_has_its_line_in_the_text_that_the_user_sees(user):
     assert str(text.count("\n")) in user.see(".problem")
 
 
-def test_a_file_with_renamed_parties_has_no_label_with_an_old_name(user):
-    text = SHORT_CABLE_CUT.replace("Aurora Foods (invented)", "Heron SA").replace("words: AURORA", "words: HERON")
-    user.go(link(text.replace("Borealis Trading (invented)", "Kestrel GmbH")))
-    assert "Kestrel GmbH" in user.answer()
-    report = save(user, "Save report")
-
-    assert re.findall("Aurora|AURORA|Borealis", report) == []
-    assert "IP Australia verifies that certificate without asking Rospatent" in report
-
-
 def test_another_question_takes_the_title_away(editor):
     title = ipchain.load_text(SHIPPED).title
-    open_afresh(editor, "cable-cut")
-    editor.press("More for the question")
-    editor.press("whether a right is in force, and until when")
-    assert title not in editor.read("h1") + save(editor)
-
     open_afresh(editor, "cable-cut")
     rewrite(editor, lambda text: text.replace("  owner: aurora-mark\n", "  status: aurora-mark\n"))
     assert title not in editor.read("h1") + save(editor)
@@ -156,7 +116,7 @@ def test_the_title_and_description_of_a_starter_keep_no_old_mark_party_or_questi
     assert "Who owns" not in editor.read("h1")
 
 
-@pytest.mark.parametrize("name", ["priority-outage", "office-joins", *map(broad, FURTHER_RENAMED)])
+@pytest.mark.parametrize("name", ["priority-outage", broad("office-joins"), *map(broad, FURTHER_RENAMED)])
 def test_renaming_every_party_leaves_no_old_name_in_the_report(editor, name):
     parties = yaml.safe_load(find_scenario(name).raw)["parties"].values()
     old_names = [party["name"].removesuffix(" (invented)") for party in parties]

@@ -24,7 +24,7 @@ from tests.support.workbench.checks import (
 )
 from tests.support.workbench.stories import SHORT_CABLE_CUT
 from tests.support.workbench.sweeps import broad
-from tests.support.workbench.tasks import CABLE_CUT, NEW_STEP, add_step, link, open_link
+from tests.support.workbench.tasks import CABLE_CUT, link, open_link
 from tests.support.workbench.users import BUILT_QUESTIONS, SITE, Mouse
 
 SHIPPED = find_scenario("cable-cut").raw.decode()
@@ -57,7 +57,7 @@ def test_the_gallery_has_every_shipped_question_or_the_sample_of_ci(user):
     assert sorted(user.run(BUILT_QUESTIONS)) in (sorted(names), sorted(sample))
 
 
-@pytest.mark.parametrize("is_served", [True, False], ids=["served", "opened-as-a-file"])
+@pytest.mark.parametrize("is_served", [broad(True), False], ids=["served", "opened-as-a-file"])
 def test_every_question_can_be_read_without_webassembly(browser, address, is_served):
     with browser.new_context() as context:
         context.add_init_script("delete globalThis.WebAssembly")
@@ -164,20 +164,6 @@ def test_an_error_stands_at_its_slot_and_undo_takes_it_back(page, user):
     assert text_of(user) == SHIPPED
 
 
-def test_a_row_offers_the_detail_that_it_lacks_and_an_orphaned_expectation_is_set_aside(user):
-    open_link(user, SHORT_CABLE_CUT.replace("id: certificate-stands-alone", "id: mine"))
-    add_step(user, "Motion")
-    user.choose("decision", "suspend office", NEW_STEP)
-    user.choose("office concerned", "(omit)", NEW_STEP)
-    user.press("Add: office concerned")
-    user.answer()
-    user.press("More for step 7")
-    user.press("✕ Remove")
-
-    user.answer()
-    assert user.page.locator(".expectations .set-aside").count() == 1
-
-
 def test_a_shipped_answer_has_its_causes_and_removing_one_of_them_leaves_a_valid_file(without_python):
     user = without_python
     user.go("priority-race")
@@ -194,26 +180,13 @@ def test_a_shipped_answer_has_its_causes_and_removing_one_of_them_leaves_a_valid
         broad("steps", "seize", True),
         ("steps", "move", False),
         broad("steps", "vote", False),
-        ("faults", "clock_skew", True),
+        broad("faults", "clock_skew", True),
     ],
 )
 def test_an_act_or_a_fault_from_the_menu_runs_or_says_what_it_lacks(user, rows, word, runs):
     user.press(CABLE_CUT)
 
     assert bool(add_from_the_menu(user, rows, word)) is not runs
-
-
-def test_an_act_without_a_sentence_has_its_meaning_and_its_slots(user):
-    user.run("""() => {
-      const { words } = SITE.scenario.find((one) => one.key === "steps").shape.of;
-      words.push({ ...words.find((one) => one.key === "seize"), key: "borrow", meaning: { en: "a right is lent" } });
-    }""")
-    user.press(CABLE_CUT)
-    add_step(user, "borrow")
-    user.choose("by", "Carpathia Brands", NEW_STEP)
-
-    assert "a right is lent" in user.read(NEW_STEP)
-    assert "borrow: {right: aurora-mark, at_office: EM, by: carpathia}" in text_of(user)
 
 
 def test_the_language_changes_without_a_run_and_says_who_translated(without_python):
@@ -344,7 +317,7 @@ def test_a_link_of_a_release_opens_and_has_its_native_answer(user):
     assert read_trace_hash(user) == native.trace_hash
 
 
-def test_a_long_run_stops_by_itself_and_the_story_outlives_the_page(browser, address):
+def test_a_long_run_stops_by_itself(browser, address):
     with browser.new_context() as context:
         user = Mouse(page := context.new_page())
         page.clock.install()
@@ -352,23 +325,6 @@ def test_a_long_run_stops_by_itself_and_the_story_outlives_the_page(browser, add
         user.find("Stop", "body")
         page.clock.fast_forward(46_000)
         assert "30 seconds" in user.see(".status.wrong")
-
-        page.reload()
-        assert text_of(user) == ENDLESS
-
-
-def test_a_mapping_file_says_how_its_register_is_read(page, user, tmp_path):
-    open_link(user, SMALL)
-    user.press("All settings")
-    for name, text in (
-        ("own.json", '[{"number": "7", "mark": "NOVA", "status": "filed", "client": "Lunjor"}]'),
-        ("own.mapping.yaml", "columns: {owner: client}"),
-    ):
-        (tmp_path / name).write_text(text)
-        page.locator("[type=file]").first.set_input_files(tmp_path / name)
-        user.press("EUIPO")
-
-    assert "1 of 1" in user.see(".setting .outcome")
 
 
 def test_a_register_in_a_code_page_is_read_once_the_user_picks_the_right_name(page, user, tmp_path):

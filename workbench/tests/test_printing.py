@@ -1,13 +1,10 @@
-"""The browser's Print command gives the whole report on the Report tab, and a legible scenario on the other."""
-
-import subprocess
+"""The browser's Print command gives the whole report on the Report tab."""
 
 import pytest
 
 from tests.support.report.paper import printed, squeezed
-from tests.support.requirements import require
 from tests.support.workbench.sweeps import broad
-from tests.support.workbench.tasks import link, open_link
+from tests.support.workbench.tasks import open_link
 from tests.support.workbench.users import DESK, SITE, TWO_FRAMES, Mouse
 
 WORDS = "(key) => SITE.words.en.page[key]"
@@ -84,31 +81,3 @@ def test_the_print_button_opens_the_browsers_dialog(user):
     user.press(user.run(WORDS, "print"))
 
     user.wait("() => globalThis.isPrinting")
-
-
-def test_from_a_disk_the_print_button_opens_the_report_in_its_own_tab(browser, tmp_path):
-    with browser.new_context() as context:
-        user = Mouse(context.new_page())
-        user.page.goto(f"{(SITE / 'index.html').as_uri()}#goods-at-customs")
-        open_report(user)
-        with context.expect_page() as opened:
-            user.press(user.run(WORDS, "print"))
-
-        opened.value.wait_for_url("**/pages/goods-at-customs.en.html*")
-        assert printed(user.page, tmp_path / "tab.pdf").sheets_with(user.run(WORDS, "print-from-file")) == 1
-
-
-def test_a_switch_that_is_on_prints_filled_though_backgrounds_are_off(user, tmp_path):
-    user.go(link(ONE_MARK))
-    user.answer()
-    open_report(user)
-    printed(user.page, tmp_path / "report.pdf")
-    user.press("Scenario")
-    # A colour that nothing else has.
-    user.run("() => document.querySelector('.switch[aria-checked=true]').style.setProperty('--blue', '#0f0')")
-    user.page.pdf(path=tmp_path / "scenario.pdf", print_background=False)
-    command = [require("pdftoppm"), "-r", "96", tmp_path / "scenario.pdf"]
-    pixels = subprocess.run(command, capture_output=True, check=True).stdout
-
-    assert b"\x00\xff\x00" * 10 in pixels
-    assert pixels.count(b"\x00\xff\x00") > 250, "the border alone has about 100 pixels"

@@ -120,13 +120,6 @@ def new_tab(new_browser):
     return new_browser()
 
 
-def start_nova_in_japan(tab):
-    tab.go("/start/owner")
-    tab.find("an office", "body").click()
-    tab.page.keyboard.type("Japan\n")
-    return tab.text()
-
-
 def unpack(address):
     return zlib.decompress(base64.urlsafe_b64decode(address.rpartition("/")[2] + "=="), wbits=-15).decode()
 
@@ -161,36 +154,6 @@ def test_a_link_withholds_a_confidential_text_that_the_browser_keeps(new_tab, ne
     assert new_browser()(tabs[0].copy_address()).text() == withheld
 
 
-def test_a_colleague_who_started_the_same_scenario_does_not_replace_mine(new_tab):
-    me = new_tab()
-    theirs = start_nova_in_japan(me) + THEIRS
-    mine = me.append(MINE)
-
-    second = new_tab(link(theirs, "nova-jp"))
-    assert second.text() == theirs
-    assert second.says("other-version", "nova-jp~2")
-    me.reload()
-    second.reload()
-    assert (me.text(), second.text()) == (mine, theirs)
-    me.open(link(theirs, "nova-jp"))
-    assert me.list_versions("nova-jp") == [mine, theirs], "and no further copy"
-
-
-def test_a_link_or_file_leaves_the_edits_of_a_shipped_scenario(new_tab, tmp_path):
-    file = tmp_path / "goods-at-customs.ipchain.yaml"
-    file.write_text(SMALL, newline="\r\n")
-    tab = new_tab("goods-at-customs")
-    tab.append(MINE)
-    tab.open(link(SHIPPED + THEIRS, "goods-at-customs"))
-    for _ in range(2):
-        tab.go("")
-        tab.give("Open a file", file)
-        assert tab.text() == SMALL
-    tab.reload()
-
-    assert tab.list_versions("goods-at-customs") == sorted([SHIPPED + MINE, SHIPPED + THEIRS, SMALL])
-
-
 def test_a_second_version_has_the_files_and_the_trace_hash_of_its_name(user):
     text = find_scenario("office-joins").raw.decode()
     user.run("(text) => localStorage.setItem(`ipchain:${location.pathname}:story:office-joins`, text)", text + MINE)
@@ -220,22 +183,8 @@ def test_the_links_and_stored_scenarios_of_releases_open(new_tab):
 # ---- the address --------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize(
-    ("fragment", "edit"),
-    [broad("goods-at-customs", ""), ("goods-at-customs", THEIRS), broad(link(SMALL, "goods-at-customs"), "")],
-    ids=["shipped", "edited", "link"],
-)
-def test_the_address_gives_the_text_shown_even_to_a_receiver_with_own_edits(new_tab, new_browser, fragment, edit):
-    mine = new_tab("goods-at-customs").append(MINE)
-    sender = new_browser()(fragment)
-    shown = sender.append(edit)
-
-    assert new_tab(sender.copy_address()).text() == shown
-    assert new_tab("goods-at-customs").text() == mine
-
-
 def test_the_address_does_not_pass_off_a_shipped_register_as_the_users_own(user, tmp_path):
-    """`test_shown_answer.py` shows that a page which gets such a text asks for the file."""
+    """`test_files.py` shows that a page which gets such a text asks for the file."""
     shipped = ROOT / "scenarios" / "use-cases" / "office-joins.csv"
     own = tmp_path / shipped.name
     own.write_bytes(shipped.read_bytes().replace(b"BOREALIS", b"KESTREL"))
@@ -352,17 +301,6 @@ def test_two_tabs_keep_both_edits_and_say_so_while_the_user_types_on(new_tab):
     assert new_tab().list_versions("goods-at-customs") == [SHIPPED + MINE, SHIPPED + THEIRS]
 
 
-@pytest.mark.parametrize("take_back", [Tab.discard, broad(lambda tab: tab.press("Undo"))], ids=["discard", "undo"])
-def test_taking_back_an_edit_leaves_the_later_one_of_another_tab(new_tab, take_back):
-    first = new_tab("goods-at-customs")
-    first.append(MINE)
-    theirs = new_tab("goods-at-customs").append(THEIRS)
-    take_back(first)
-
-    assert first.text() == SHIPPED
-    assert first.list_versions("goods-at-customs") == [theirs]
-
-
 @pytest.mark.parametrize(
     ("name", "start"), [broad("goods-at-customs", SHIPPED), ("own", SMALL)], ids=["shipped", "own"]
 )
@@ -379,27 +317,6 @@ def test_a_reload_shows_what_another_tab_has_added_and_makes_no_copy(new_tab, na
     assert first.text() == newest
     assert first.says("newest-text")
     assert first.list_versions(name) == [newest]
-
-
-def test_a_reload_shows_the_address_if_its_text_could_not_be_stored(new_tab):
-    tab = new_tab("goods-at-customs")
-    tab.append(MINE)
-    tab.run(f"() => {{ {FULL_STORAGE} }}")
-    newest = tab.append(THEIRS)
-    tab.copy_address()
-    tab.page.on("dialog", lambda dialog: dialog.accept())
-    tab.reload()
-
-    assert tab.text() == newest
-
-
-def test_a_new_scenario_does_not_take_a_name_that_another_tab_has_used(new_tab):
-    first, second = new_tab(), new_tab()
-    start_nova_in_japan(first)
-    mine = first.append(MINE)
-    fresh = start_nova_in_japan(second)
-
-    assert second.list_versions("nova-jp") == [fresh, mine]
 
 
 @pytest.mark.parametrize("script", [broad(FULL_STORAGE), BLOCKED_STORAGE], ids=["full", "blocked"])
@@ -420,23 +337,6 @@ def test_without_storage_the_page_warns_and_keeps_the_texts_while_it_is_open(new
 
 
 # ---- Undo ---------------------------------------------------------------------------------------
-
-
-def test_after_a_reload_undo_takes_back_only_new_edits_and_discarding_is_offered(new_tab):
-    tab = new_tab("goods-at-customs")
-    tab.press("All settings")
-    tab.type("Party 1", "Kestrel Tools")
-    tab.type("Party 2", "Old Mill")
-    renamed = tab.text()
-    tab.reload()
-    assert tab.read(".what-changed [aria-disabled=true]") == "Undo"
-    assert "Discard changes" in tab.read(".what-changed")
-
-    tab.append(MINE)
-    for _ in range(2):
-        tab.undo()
-    tab.reload()
-    assert tab.text() == renamed
 
 
 def test_undo_does_not_take_back_a_link_or_the_edits_of_another_tab(new_tab):

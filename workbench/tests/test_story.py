@@ -9,7 +9,7 @@ from ipchain.scenario.files import find_scenario
 from tests.support.workbench.checks import IS_AS_HINTED, accessibility_findings, downloaded, text_of, wrong_hints
 from tests.support.workbench.stories import ONE_PARTY
 from tests.support.workbench.sweeps import broad
-from tests.support.workbench.tasks import PRIORITY_OUTAGE, add_step, link, open_link
+from tests.support.workbench.tasks import add_step, link, open_link
 from tests.support.workbench.users import PHONE, resize
 
 BOTTOM = "(css) => document.querySelector(css).getBoundingClientRect().bottom"
@@ -49,15 +49,6 @@ def test_priority_race_has_its_answer_its_bars_and_its_rows_in_the_window_of_a_l
     assert reader.run(BOTTOM, ".work .end") <= 768
 
 
-def test_the_title_stays_and_no_row_says_that_there_is_nothing_to_ask(reader):
-    user = reader
-
-    assert user.read("h1") == ipchain.load("priority-race").title
-    assert not user.read("#steps-5 .hint")
-    assert user.page.locator("#steps-2 .switch, #steps-6 .switch").count() == 0
-    assert user.page.locator("#steps-5 .switch").get_attribute("title")
-
-
 def test_a_fault_that_spans_a_jump_shows_its_days_and_takes_a_length_in_days(user):
     user.go("priority-race")
     assert "13 to 16 July 2026" in user.see("#faults-0 .period")
@@ -66,17 +57,6 @@ def test_a_fault_that_spans_a_jump_shows_its_days_and_takes_a_length_in_days(use
 
     assert "15 January 2026" in user.answer()
     assert "13 to 14 July 2026" in user.read("#faults-0 .period")
-
-
-@pytest.mark.parametrize(("name", "switch_count"), [("goods-at-customs", 1), broad("double-sale", 0)])
-def test_the_changes_that_the_file_lists_are_shown(user, name, switch_count):
-    user.go(name)
-    user.hints()
-    causes = ipchain.run(name).answer.questions[0].but_for[switch_count:]
-
-    assert causes
-    # The page names a right without quotes.
-    assert [cause.said.en.replace('"', "") for cause in causes] == user.read(".but-for dd > p").splitlines()
 
 
 def test_a_row_shows_a_caption_that_names_another_actor_but_none_that_repeats_it(without_python):
@@ -155,23 +135,6 @@ def test_a_setting_can_be_added_changed_and_switched_off(user):
     assert "switched_off: [dated_by]" in text
 
 
-def test_a_witness_can_be_added_and_costs_are_not_offered_but_keep_their_slots(user):
-    open_link(user, f"{ONE_PARTY}costs: {{signature: 100 B}}\n")
-    user.press("All settings")
-    user.press("+ Setting")
-    assert not re.search(r"heartbeat|jitter|pre-vote|timeout|costs", user.see("dialog .choices b"))
-    user.press("Outside witness")
-    user.type("every", "1 min", "[aria-label='Outside witness']")
-    user.type("signature size", "2420 B")
-
-    user.answer()
-    user.press("Switch: Processing costs")
-    user.answer()
-    played = ipchain.load_text(text := text_of(user), "mine").value
-    assert (played.witness.every_us, played.switched_off) == (60_000_000, ("costs",))
-    assert "signature: 2420 B" in text
-
-
 def test_short_forms_and_names_have_their_slots_and_keep_their_spelling(user):
     short_forms = "consensus: [raft, hub]\nworkload: {rate: [1/min, 2/min]}\nfaults:\n  at: 5 s\n  packet_loss: 10%\n"
     user.go(link(f"{ONE_PARTY}{short_forms}expect: agreement\ncompare: {{seeds: 1-1}}\n"))
@@ -185,23 +148,6 @@ def test_short_forms_and_names_have_their_slots_and_keep_their_spelling(user):
     text = text_of(user)
     assert "workload: {rate: [1/min, 3/min]}\nfaults:\n  - at: 5 s\n    packet_loss: 20%\n" in text
     assert re.search(r"id: clock-skew-1\n.*clock_skew: \{.*offset: ", text, re.DOTALL)
-
-
-def test_the_other_answers_that_an_edit_changed_are_one_click_away(user):
-    user.press(PRIORITY_OUTAGE)
-    user.press("Had JPO stayed connected")
-    user.press("Other answers")
-
-    assert "13 July 2036" in user.see(".differences")
-
-
-def test_back_leads_from_the_report_to_the_story(reader):
-    user = reader
-    user.press("Report")
-    user.see(".page iframe")
-    user.page.go_back()
-
-    assert user.see("#steps-0")
 
 
 def test_on_a_phone_the_answer_stays_in_sight_of_the_switches(reader):

@@ -3,20 +3,10 @@
 import pytest
 
 from tests.support.workbench.checks import accessibility_findings, is_wider_than_the_screen
-from tests.support.workbench.tasks import (
-    TASKS,
-    change_the_buyer,
-    check_a_certificate_and_a_forged_one,
-    give_a_step_its_day,
-    switch_off_the_partition_then_the_dating_rule,
-)
+from tests.support.workbench.tasks import TASKS, change_the_buyer, give_a_step_its_day
 from tests.support.workbench.users import DESK, PHONE, Keyboard, Mouse, resize
 
-BY_MOUSE_IN_CI = (
-    check_a_certificate_and_a_forged_one,
-    give_a_step_its_day,
-    switch_off_the_partition_then_the_dating_rule,
-)
+BY_MOUSE_IN_CI = (give_a_step_its_day,)
 BY_KEYBOARD_IN_CI = (change_the_buyer,)
 """The other files show what the further tasks use. The release check has every task in both ways."""
 

@@ -105,6 +105,20 @@ def test_a_german_mark_ends_after_ten_years():
 
 
 @pytest.mark.slow
+def test_a_mark_at_an_office_without_marks_is_refused_in_the_first_ground():
+    (question,) = Workbench().play("mine", filled("status", "EP"), {}).answer.questions
+
+    assert "refused" in question.grounds[question.main_grounds[0]].en
+
+
+@pytest.mark.slow
+def test_the_portfolio_names_its_mark_although_the_law_is_unknown():
+    (question,) = Workbench().play("mine", filled("portfolio", "KE"), {}).answer.questions
+
+    assert "SAFARI" in " ".join(sentence.en for sentence in question.answer)
+
+
+@pytest.mark.slow
 def test_the_offices_say_whose_law_is_on_file_and_none_is_a_former_state():
     offices = describe_format()["offices"]
 
