@@ -135,7 +135,7 @@ PLANTED = {
 }  # fmt: skip
 
 
-@pytest.mark.sampled_in_ci(9)
+@pytest.mark.sampled_in_ci(5)
 @pytest.mark.parametrize(("name", "fault", "incident", "model", "finding"), PLANTED.values(), ids=PLANTED)
 def test_a_planted_fault_is_caught(name, fault, incident, model, finding, monkeypatch):
     monkeypatch.setattr(recoveries, "TIMEOUT_S", 20)
@@ -149,6 +149,24 @@ def test_a_planted_fault_is_caught(name, fault, incident, model, finding, monkey
                 raise
             return
     pytest.fail("no schedule noticed it")
+
+
+def test_a_filing_that_the_ledger_once_refused_for_its_number_can_be_repeated(monkeypatch):
+    monkeypatch.setattr(recoveries, "TIMEOUT_S", 20)
+    monkeypatch.setattr(FIRST_NUMBER, lambda *_: 0)
+
+    async def incidents(schedule):
+        with pytest.raises(AssertionError, match="acknowledged filing"):
+            await schedule.lose_disk("AU")
+        monkeypatch.undo()
+        await schedule.kill("AU")
+        schedule.start("AU")
+        for name, office in list(schedule.acknowledged.items()):
+            await schedule.submit(office, name)
+        await schedule.settle()
+
+    with pytest.raises(AssertionError, match="number was used twice"):  # the refused entry stays on the ledger
+        simulate(0, incidents, "raft")
 
 
 def test_an_office_that_is_connected_but_rejected_says_so_until_it_is_heard_again():

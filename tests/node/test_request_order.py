@@ -1,7 +1,7 @@
 """A deployed office keeps the order of its requests while it gathers endorsements, and across restarts."""
 
 import asyncio
-from contextlib import asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager
 from datetime import date
 
 import pytest
@@ -11,12 +11,13 @@ from ipchain.interop.certificate import NOT_PROVEN, OTHER_LEDGER, issue_certific
 from ipchain.node import endorsing
 from ipchain.node.control_client import RequestRefused
 from ipchain.node.keys import open_signer
+from ipchain.node.status_page import collect_node_metrics, format_prometheus
 from ipchain.office.confidential_request import confidential_request
 from ipchain.office.queries import CertificateCheck, VoucherQuery
 from ipchain.report.page.story import classify_outcome
 from ipchain.rights.actions import Assign, Processed, encode_action
 from tests.support.node.gateway_harness import BEARER, gateway_of
-from tests.support.node.node_network import PATIENCE_S, mark, open_network
+from tests.support.node.node_network import PATIENCE_S, mark, open_network, until
 from tests.support.wording.sentences import wording
 
 TODAY = date(2026, 3, 2)
@@ -104,6 +105,43 @@ async def file_until_skipped(client):
         (block,) = (await client.read_blocks(height, 1, PATIENCE_S)).blocks
         if block.skipped_indexes:
             return block
+
+
+async def check_deferred_counts(network, client):
+    """The first sale is censored, the second is skipped, and those of later starts are held."""
+
+    async def has_skipped():
+        return (await client.standing()).skipped
+
+    def read_gateway():
+        with gateway_of(network, "EM") as gateway:
+            return gateway.get("/status", BEARER).json, gateway.ask("GET", "/").text
+
+    await until(has_skipped)
+    status, page = await asyncio.to_thread(read_gateway)
+    assert [status[count] for count in ("waiting", "held", "parked", "skipped")] == [4, 2, 0, 1]
+    assert wording("network.deferred", held=2, parked=0, skipped=1) in page
+    metrics = collect_node_metrics(await client.standing(), network.running["EM"].port, {}, has_room=True)
+    assert "\nipchain_held_entries 2\n" in format_prometheus(metrics)
+
+
+@pytest.mark.parametrize("model", ["raft", pytest.param("pbft", marks=pytest.mark.broad)])
+async def test_sales_keep_their_order_across_two_restarts(tmp_path, censored, model):
+    peers = ("AU", "RU") if model == "raft" else ("AU", "JP", "RU")
+    with open_network(tmp_path, (*peers, "EM"), model) as network:
+        async with AsyncExitStack() as running:
+            for peer in peers:
+                await running.enter_async_context(network.run_in_process(peer))
+            async with network.run_in_process("EM"), network.client("EM") as client:
+                await file_until_skipped(client)
+            async with network.run_in_process("EM"), network.client("EM") as client:
+                assert (await client.hand_in(TODAY, "third", sale("cy", "di"))).is_pending
+            async with network.run_in_process("EM"), network.client("EM") as client:
+                assert (await client.hand_in(TODAY, "fourth", sale("di", "ed"))).is_pending
+                await check_deferred_counts(network, client)
+                censored.clear()
+                references = ("first", "second", "third", "fourth")
+                assert await read_outcomes(client, references) == [(reference, "final") for reference in references]
 
 
 @pytest.mark.usefixtures("censored")

@@ -8,7 +8,7 @@ import pytest
 
 from ipchain.node.storage.errors import StorageStopped
 from ipchain.node.storage.opening import restore_store
-from ipchain.office.recovery.diagnosis import StoreState
+from ipchain.office.recovery.diagnosis import StoreRefused, StoreState
 from ipchain.office.recovery.record_kinds import StoredRecord
 from tests.support.node.faulty_disk import PowerCut
 from tests.support.node.faulty_folder import home
@@ -164,3 +164,23 @@ def test_a_backup_is_there_whole_or_not_at_all():
             restore_store(SHELF, OTHER, IDENTITY, limits=LIMITS, home=home(after))
             assert found(after, place=OTHER).records == bodies(RECORDS)
         assert found(after).records == bodies(RECORDS)
+
+
+@pytest.mark.slow
+def test_a_store_is_restored_whole_or_not_at_all():
+    disk = filled_disk(RECORDS)
+    store = opened(disk).store
+    store.backup(SHELF)
+    store.close()
+
+    def restore(disk):
+        restore_store(SHELF, OTHER, IDENTITY, limits=LIMITS, home=home(disk))
+
+    for after in interrupted(at_rest(disk), restore, dice=2):
+        if f"{OTHER}/ledger.db" not in after.names:
+            with pytest.raises(StoreRefused):
+                opened(after, place=OTHER)
+            restore(after)
+        one = found(after, place=OTHER)
+        assert one.diagnosis.state is StoreState.RESTORED
+        assert one.records == bodies(RECORDS)

@@ -143,6 +143,30 @@ def says_nothing_more(work, disk):
     assert disk.calls == calls
 
 
+@pytest.mark.slow
+def test_no_room_at_any_write_is_ended_with_the_reserve_or_told_and_loses_nothing():
+    """The write that found no room is done with the room of the reserve; the next one is not begun."""
+    writes = [call for call, (kind, _) in enumerate(CALLS, 1) if kind in {"write", "create"}]
+    ended_with_reserve = 0
+    for call in writes:
+        disk = start()
+        disk.plan(call, "full")
+        work = Work(disk).run()
+
+        assert disk.log == [CALLS[call - 1]], call
+        if work.store is not None and work.store._is_reserve_used:
+            ended_with_reserve += 1
+            assert f"{PLACE}/reserve" not in disk.names
+            assert not work.store.has_disk_space
+            if len(work.known) < 3 + sum(BATCHES):
+                assert isinstance(work.error, StorageFull), "the next append was refused"
+                assert work.error.exit_code == 4
+        else:
+            assert work.error is not None or work.backup_failed
+        after(work, call)
+    assert ended_with_reserve > 20
+
+
 @pytest.mark.sampled(21)
 @pytest.mark.parametrize("room", range(0, 80_000, 2_500))
 def test_a_disk_that_fills_up_loses_nothing_whatever_its_room(room):

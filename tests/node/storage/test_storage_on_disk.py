@@ -3,6 +3,7 @@
 import errno
 import fcntl
 import os
+import random
 import sqlite3
 import stat
 import subprocess
@@ -417,6 +418,48 @@ def test_a_backup_can_be_restored_and_read(node):
 
 
 # ---- killed for real ----------------------------------------------------------------------------
+
+WRITER = """
+    import sys
+    from pathlib import Path
+    from ipchain.node.storage.opening import open_store
+    from ipchain.node.storage.reserve import ReserveLimits
+    from ipchain.office.recovery.record_chain import StoreIdentity
+    from ipchain.office.recovery.record_kinds import StoredRecord
+
+    limits = ReserveLimits(reserve_bytes=1 << 16, min_free_bytes=0, checkpoint_pages=50)
+    one = open_store(Path(sys.argv[1]), StoreIdentity("test", "EM", b"k" * 32), limits=limits)
+    print(one.diagnosis.state, len(one.records), flush=True)
+    number = len(one.records)
+    while True:
+        batch = [StoredRecord("safety", b"%d" % (number + step)) for step in range(1 + number % 3)]
+        one.store.append(batch)
+        number += len(batch)
+        print(number, flush=True)
+"""
+
+
+@pytest.mark.slow
+def test_a_killed_process_loses_nothing_it_has_acknowledged(node):
+    """For the store alone: SIGKILL at a drawn moment, several times on one folder."""
+    rng = random.Random(7)
+    acknowledged = 0
+    command = [sys.executable, "-c", textwrap.dedent(WRITER), str(node)]
+    for _ in range(3):
+        with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as writer:
+            case, found = writer.stdout.readline().split()
+            assert case == "normal"
+            assert int(found) >= acknowledged
+            acknowledged = int(found)
+            for _ in range(rng.randint(1, 40)):
+                acknowledged = int(writer.stdout.readline())
+            writer.kill()
+            rest = writer.stdout.read().split("\n")  # a last line may be cut short, but not one before it
+            acknowledged = max([acknowledged, *map(int, rest[:-1])])
+
+    records = opened(node).records
+    assert len(records) >= acknowledged > 6
+    assert records == tuple(b"%d" % number for number in range(len(records)))
 
 
 # ---- full for real ------------------------------------------------------------------------------
