@@ -11,8 +11,8 @@ import ipchain
 from tests.support.paths import ROOT
 
 PLAYED = (
-    ("leader-crash", "pbft"),
     ("healthy", "raft"),
+    ("leader-crash", "pbft"),
     ("healthy", "pbft"),
     ("leader-crash", "raft"),
     ("cable-cut", "raft"),  # three offices are too few for PBFT
@@ -33,7 +33,7 @@ def play(runs):
 
 @pytest.mark.slow
 @pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("runs", [PLAYED[:2], PLAYED[2:]], ids=["first", "others"])
+@pytest.mark.parametrize("runs", [PLAYED[:1], PLAYED[1:]], ids=["first", "others"])
 def test_shipped_scenarios_give_the_same_digest_under_two_hash_seeds(runs):
     other_seed = "0" if os.environ.get("PYTHONHASHSEED") == "12345" else "12345"
     environment = {**os.environ, "PYTHONHASHSEED": other_seed}

@@ -198,11 +198,10 @@ def test_a_written_duration_that_no_default_explains_is_kept_without_its_idle_ta
     assert play(write_story([file_mark(0), f"at: 170 s, {file_mark(1)}"], settings)).ended_at_us == 3 * MINUTE
 
 
-def test_the_limit_on_steps_counts_those_of_the_file(monkeypatch):
-    monkeypatch.setattr("ipchain.scenario.checking.limits.MAX_STEPS", 20)
-    assert len(load(write_story(add_dates(list_filings(20)))).implied_jumps) == 20
-    _, (error,) = parse(write_story(add_dates(list_filings(21))), "story")
-    assert error.message == "21 steps are more than 20"
+def test_the_limit_on_steps_counts_those_of_the_file():
+    assert len(load(write_story(add_dates(list_filings(1001)))).implied_jumps) == 1001
+    _, (error,) = parse(write_story(add_dates(list_filings(2001))), "story")
+    assert error.message == "2,001 steps are more than 2,000"
 
 
 def test_the_verdict_on_a_story_that_is_cut_off_counts_the_steps_of_the_file():

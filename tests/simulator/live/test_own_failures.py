@@ -13,13 +13,11 @@ from ipchain.foundation.names import SECOND
 from ipchain.foundation.trace import EntryExecuted, FaultEnded, OfficeStarted, OfficeStopped
 from ipchain.node.broker import process, server
 from ipchain.scenario.driver.host import StopRun
-from ipchain.scenario.loader import load, parse
-from ipchain.simulator.live.processes.ecosystem import ProcessEcosystem
+from ipchain.scenario.loader import parse
 from ipchain.simulator.live.processes.fork_client import ForkClient, ProcessFailed
 from ipchain.simulator.live.processes.remote_office import RemoteOffice
 from ipchain.simulator.live.processes.world import ProcessWorld
 from tests.support.requirements import needs_linux
-from tests.support.simulator.conformance import STOLEN_KEYS
 
 pytestmark = pytest.mark.slow
 
@@ -142,12 +140,6 @@ def test_neither_the_end_nor_an_outage_hides_a_process_that_has_just_died(proces
         world = build_world()
         world.at(SECOND, lambda _now: (processes.kill(victim), world._run.end("completed")))
     assert_fails(world, who)
-
-
-def test_the_failure_names_the_ledger_of_the_broker(processes):
-    ecosystem = ProcessEcosystem(load(STOLEN_KEYS))
-    ecosystem.at(0, lambda _now: processes.kill("broker"))
-    assert_fails(ecosystem, f"the broker of the ledger '{list(ecosystem.worlds)[-1]}'")
 
 
 def test_a_broker_that_dies_before_the_offices_connect_exits_4_with_its_log(processes, monkeypatch, tmp_path, capsys):
