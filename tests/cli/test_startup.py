@@ -162,9 +162,9 @@ def test_a_reader_that_goes_away_causes_no_traceback(tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(4)
 @pytest.mark.parametrize(
-    ("closed", "code"), [("<&- >&- 2>&-", 0), (">&-", 0), ("2>&-", 0), ("--frobnicate >&- 2>&-", 2)]
+    ("closed", "code"), [("--frobnicate >&- 2>&-", 2), ("<&- >&- 2>&-", 0), (">&-", 0), ("2>&-", 0)]
 )
 def test_closed_streams_leave_the_exit_code(closed, code, tmp_path):
     done = subprocess.run(
