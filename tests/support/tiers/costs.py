@@ -37,7 +37,8 @@ def pytest_runtest_protocol(item):
 def pytest_runtest_makereport(item):
     report = yield
     if report.when == "teardown":
-        report.cpu_s = (count_ticks() - item.stash[_START_TICKS]) / os.sysconf("SC_CLK_TCK")
+        # The count falls if a descendant is orphaned, as when a browser closes.
+        report.cpu_s = max(0, count_ticks() - item.stash[_START_TICKS]) / os.sysconf("SC_CLK_TCK")
     return report
 
 
