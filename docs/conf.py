@@ -15,7 +15,7 @@ extensions = ["myst_parser", "sphinx.ext.autodoc", "sphinx.ext.napoleon"]
 # A linked README need not be in the navigation. A test checks that every page of the manual is.
 suppress_warnings = ["toc.not_included"]
 smartquotes = False  # it would turn the hyphens of --strict into a dash
-myst_heading_anchors = 4
+myst_heading_anchors = 5
 # `site:` marks a relative link to a file that is added after the build.
 myst_url_schemes = {"http": None, "https": None, "mailto": None, "site": "{{path}}"}
 
