@@ -5,6 +5,10 @@ import pytest
 from tests.support.workbench.users import DESK, Mouse, chromium, resize, served
 
 
+def pytest_configure(config):
+    config.pluginmanager.import_plugin("tests.support.tiers.assignment")
+
+
 @pytest.fixture(scope="session")
 def address():
     with served() as address:
