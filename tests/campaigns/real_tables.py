@@ -22,6 +22,7 @@ from ipchain.rights.office_law.law import build_office_law
 from ipchain.scenario.data.offices import load_profile
 
 TODAY = date(2026, 12, 26)
+LENS_HINTS = Hints(kind="patent", status="filed", ignore=("Type", "Owners (US)"), owner_separator=";;")
 
 
 def rows_of(path):
@@ -34,7 +35,9 @@ def day(text):
 
 
 def names(texts):
-    return tuple(dict.fromkeys(text.strip() for text in texts if text.strip()))
+    """Names that differ only in their spaces are one owner."""
+    stripped = (text.strip().removesuffix(",") for text in texts)
+    return tuple({name.replace(" ", ""): name for name in stripped if name}.values())
 
 
 def of_rospatent(row):
@@ -93,7 +96,7 @@ if __name__ == "__main__":
     rospatent, lens, codes = map(Path, sys.argv[1:])
     wrong = [
         *differences(rospatent, of_rospatent, "RU", Hints(kind="trade-mark")),  # programs, whose kind has no life cycle
-        *differences(lens, of_lens, "", Hints(kind="patent", status="filed")),
+        *differences(lens, of_lens, "", LENS_HINTS),
         *wrong_codes(codes),
     ]
     print(*wrong[:40], sep="\n")
