@@ -3,6 +3,7 @@
 They are in the release's `ledgers.tar.xz`, and in the archives of its folder `rulings`, which also store answers.
 The file `NAME.ledgers` belongs to the scenario `NAME`, which gives the members, the constitution and the law.
 It is MessagePack: for each run of `select_runs`, a `StoredLedger` by the ledger's name.
+Where a default has changed, the archive also has the scenario as the release resolved it, as a run folder would.
 """
 
 import re
