@@ -12,9 +12,12 @@ COMPARISON = "scenarios/comparisons/larger-signatures"
 SAMPLE = (
     "cases/deposits/de-deferment-lapsed",
     "cases/interests/cn-title-from-entry",
+    "cases/periods/no-opposition-received",
+    "cases/routes/madrid-priority",
     "cases/routes/madrid-term-without-wipo",
     "scenarios/basics/tour",
     "scenarios/governance/members-change",
+    "scenarios/governance/more-signatures",
     "scenarios/several-ledgers/two-constitutions",
     "scenarios/use-cases/licence-before-the-sale",
     "scenarios/use-cases/lying-office",

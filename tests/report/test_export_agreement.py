@@ -166,7 +166,7 @@ def test_an_import_doubts_the_record_of_an_end_only_if_the_status_is_live(tmp_pa
     assert is_doubted(ended.replace(status, b"Registered"))
 
 
-@pytest.mark.sampled_in_ci(2)
+@pytest.mark.sampled_in_ci(2, "trade-mark-KE")
 @pytest.mark.parametrize(
     ("kind", "office"),
     [

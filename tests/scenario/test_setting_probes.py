@@ -10,11 +10,10 @@ from tests.support.simulator.format_edits import KEYS
 
 FIRST_CONTEXTS_IN_CI = {
     "measured", "routed", "replaying", "raft", "spaced", "voting", "weighing", "chair", "calendar", "following",
-    "lied-to", "timed", "byzantine",
+    "lied-to", "timed", "byzantine", "compared", "faulty", "majority", "story", "tendermint",
 }  # fmt: skip
 FIRST_CONTEXTS = [pytest.param(name, marks=() if name in FIRST_CONTEXTS_IN_CI else pytest.mark.broad) for name in BASES]
-FURTHER_CONTEXTS_IN_CI = {("renewing", "second"), ("failover", "second")}
-"""Bases whose first context CI leaves out."""
+FURTHER_CONTEXTS_IN_CI = {("renewing", "second"), ("failover", "second"), ("motions", "hub"), ("quiet", "pbft")}
 FURTHER_CONTEXTS = [
     pytest.param(name, context, marks=() if (name, context) in FURTHER_CONTEXTS_IN_CI else pytest.mark.broad)
     for name, base in BASES.items()
@@ -54,6 +53,11 @@ def test_every_exception_names_a_context_and_a_probe_of_its_base():
         for context, reasons in base.get("no effect", {}).items():
             assert context in base["contexts"]
             assert reasons.keys() <= base["probes"].keys()
+
+
+@pytest.mark.slow
+def test_a_value_without_effect_is_noticed():
+    assert judge("quiet", "raft", "offices.QM.name", ["Meridia", "Norland"]) == "no effect"
 
 
 def judge_probes(name, context):

@@ -156,7 +156,7 @@ def test_every_key_of_a_step_has_a_probe():
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(12)
+@pytest.mark.sampled_in_ci(3, "schema:learn.version")
 @pytest.mark.parametrize(("name", "probe", "value"), list_probes("changes"))
 def test_a_value_changes_a_legal_answer(name, probe, value):
     assert differs(run_story(apply_probe(name, probe, value)), name, LEGAL_VIEWS)
@@ -185,3 +185,13 @@ def test_a_pointless_value_is_refused_at_its_line(name, probe, value):
 def test_another_right_or_office_changes_a_legal_answer_or_is_refused(name, probe, value):
     with suppress(ScenarioError):
         assert differs(run_story(apply_probe(name, probe, value)), name, LEGAL_VIEWS)
+
+
+@pytest.mark.slow
+def test_the_comparison_misses_a_value_that_only_changes_the_entry():
+    """Otherwise every probe would pass."""
+    result = run_story(apply_probe("filing", "file.documents", ["a long description " * 20]))
+
+    assert not differs(result, "filing", LEGAL_VIEWS)
+    assert differs(result, "filing", OTHER_VIEWS)
+    assert not differs(run_story(build_story("filing")), "filing", OTHER_VIEWS)

@@ -18,7 +18,7 @@ def list_flags(case):
     return [flag.partition(":")[0] for flag in flags]
 
 
-@pytest.mark.sampled_in_ci(57)
+@pytest.mark.sampled_in_ci(57, "21", "84", "392", "420")
 @pytest.mark.parametrize("number", range(len(healthy_sweep.list_cases())))
 def test_a_healthy_network_is_quiet(number):
     judgement = healthy_sweep.judge(healthy_sweep.list_cases()[number])
@@ -40,6 +40,11 @@ def test_the_sweep_notices_a_retransmission_of_messages_in_flight(monkeypatch):
 def test_the_sweep_notices_a_primary_that_never_proposes(monkeypatch):
     monkeypatch.setattr("ipchain.consensus.pbft.normal_case.NormalCase.propose", lambda *_: False)
     assert "STALL" in list_flags(Case("pbft", {}))
+
+
+def test_the_sweep_notices_a_warning_about_an_ample_timeout(monkeypatch):
+    monkeypatch.setattr(consensus_advice, "estimate_healthy_wait", lambda _scenario: 5_000_000)
+    assert list_flags(Case("pbft", {})) == ["AMPLE"]
 
 
 def test_the_sweep_notices_a_suggestion_that_is_too_short(monkeypatch):

@@ -120,6 +120,10 @@ def test_a_story_waits_for_an_examination_of_months():
     assert list_undecided_steps(play(write_story([file_mark(0), EXTENSION, file_mark(1)], offices))) == []
 
 
+def test_a_live_story_runs_to_its_end():
+    assert list_undecided_steps(play(LONG_STORIES["long blocks"], transport="memory", speed="max")) == []
+
+
 def write_examinations(count):
     steps = [step for number in range(count) for step in (file_mark(number), EXTENSION.replace("m0", f"m{number}"))]
     return write_story(steps, "offices: {EM: {}, GB: {}, JP: {review: 2 days}}\n")

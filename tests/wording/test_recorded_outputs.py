@@ -11,11 +11,7 @@ from ipchain.version import VERSION, code_sha256
 from tests.support.wording.recording import mask, read_page_part, record_session
 
 SESSIONS = tomllib.loads(Path(__file__).with_name("sessions.toml").read_text("utf-8"))
-MARKS = {
-    "terminal-comparison": pytest.mark.broad,
-    "terminal-grid": pytest.mark.slow,
-    "terminal-folder": pytest.mark.slow,
-}
+SLOW_SESSIONS = {"terminal-comparison", "terminal-grid", "terminal-folder"}
 RECORDINGS = Path(__file__).with_name("recorded")
 REMEDY = "If that is intended, run 'make rewrite' and review the diff."
 
@@ -41,7 +37,9 @@ def check_stale_recordings(folder, *, rewrite=False):
         path.unlink()
 
 
-@pytest.mark.parametrize("name", [pytest.param(name, marks=MARKS.get(name, ())) for name in SESSIONS])
+@pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=pytest.mark.slow if name in SLOW_SESSIONS else ()) for name in SESSIONS]
+)
 def test_the_output_is_as_recorded(name, tmp_path, pytestconfig):
     output = record_session(SESSIONS[name], tmp_path)
     assert "Traceback" not in output

@@ -34,6 +34,12 @@ def first_catch(seeds, *, patience_us=20_000_000, only_safety=False, **options):
     return None
 
 
+@pytest.mark.slow
+def test_the_unchanged_code_raises_no_alarm():
+    assert first_catch(range(25)) is None
+    assert first_catch(range(10), liar=0) is None
+
+
 def test_a_quorum_of_2f_is_caught(monkeypatch):
     PLANTS["m33"].plant(monkeypatch)
     assert first_catch(range(20)) == ("P-I4 CommitSupported", 0)

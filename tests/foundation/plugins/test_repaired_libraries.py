@@ -173,11 +173,11 @@ def write_patient_plugin(folder):
 def test_saved_schedules_of_a_plugin_without_durable_state_hold_after_the_fix(tmp_path):
     write_program(tmp_path)
     write_library(tmp_path, ASSERTION)
-    code, output = command(f"{FUZZ} 1-2", tmp_path)
+    code, output = command(f"{FUZZ} 1-4", tmp_path)
     assert (code, output.count(NO_AUDIT)) == (1, 1)
 
     write_library(tmp_path)
-    assert len(list(tmp_path.glob("found/*.yaml"))) == 2
+    assert len(list(tmp_path.glob("found/*.yaml"))) == 4
     assert command("run found --allow-code --jobs 1", tmp_path)[0] == 0
     code, output = command(f"{FUZZ} 1", tmp_path)
     assert (code, output.count(NO_AUDIT)) == (0, 1)

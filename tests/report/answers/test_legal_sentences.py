@@ -164,7 +164,7 @@ def test_every_kind_of_question_has_a_judge_and_a_planted_mistake():
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(18)
+@pytest.mark.sampled_in_ci(18, "owed")
 @pytest.mark.parametrize("name", WRONG_ANSWERS | WRONG_WORDS)
 def test_a_planted_mistake_in_an_answer_is_found(name):
     (seed,) = (seed for seed, names in FOUND_BY.items() if name in names)

@@ -73,12 +73,6 @@ CASES = {
 }
 """For each reason of "not known", a scenario in `not_known/`, or a shipped one."""
 
-BROAD_SCENARIOS = {
-    "absent-state", "division-missed", "epo-row", "forged-pledge", "forged-surrender", "missing-membership",
-    "office-returned", "partial-priority", "partly-opposed", "undated-expiry", "unknown-classes", "unknown-owner",
-    "lying-office", "ep-sale-recorded-in-one-state", "ep-pledge-after-grant", "de-secret-found-twice", "wrong-owner",
-}  # fmt: skip
-
 REASONS_OF_KNOWN_EFFECTS = {
     *END_REASONS,
     *(flaw for flaw, has_effect in FLAWS.items() if has_effect != "unknown"),
@@ -113,13 +107,7 @@ def test_every_reason_has_a_case():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name",
-    [
-        pytest.param(name, marks=pytest.mark.broad if name in BROAD_SCENARIOS else ())
-        for name in sorted({*OWN_SCENARIOS, *CASES.values()})
-    ],
-)
+@pytest.mark.parametrize("name", sorted({*OWN_SCENARIOS, *CASES.values()}))
 def test_a_case_shows_its_reasons_and_no_output_contradicts_the_answer(name):
     readings = Readings(play(name))
 

@@ -225,6 +225,15 @@ def test_an_axis_of_several_years_begins_with_its_year(open_report):
     assert page.locator(".bars").get_by_text("10 Feb 2026", exact=True).first.is_visible()
 
 
+def test_a_portfolio_says_where_the_owner_was_never_recorded(open_report, run_once):
+    with open_report("portfolio") as page:
+        rows = [squeeze(row) for row in page.locator(".portfolio tr").all_inner_texts()]
+        headline = read(page, ".headline")
+    assert [row.partition(" nova ")[2] for row in rows[1:]] == ["EM Bob", "GB Bob (not recorded there)"]
+    assert "not recorded at UKIPO" in headline
+    assert "owner of record" not in squeeze(f"{rows[0]} {run_once('portfolio').terminal}").lower()
+
+
 def test_a_query_names_no_owner_of_record_whom_the_office_has_not_recorded():
     queries = "".join(
         f"  - {{id: at-{code.lower()}, at: 30 s, query: {{right: nova, at_office: {code}}}}}\n" for code in ("EM", "GB")

@@ -11,10 +11,12 @@ from ipchain.foundation.trace import CertificateIssued, EntryExecuted
 from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import examine, parse
 from ipchain.scenario.loading.cells import load_all_cells
+from ipchain.simulator.comparisons.workers import WorkerPool
 from ipchain.simulator.runner import run
 from ipchain.tools.search.fuzz.campaign import play, variant_of
+from ipchain.tools.search.shrinking.shrink import shrink
 from tests.support.cli import commands
-from tests.support.interop.title_moves import MOVED, MOVES, broken, faults, link, sale
+from tests.support.interop.title_moves import MOVED, MOVES, broken, faults, halt, link, motion, sale
 from tests.support.interop.two_ledgers import EXTENDED, FILED, INPUTS, outcomes, scenario_of, steps, text_of
 from tests.support.wording.sentences import mentions
 
@@ -126,6 +128,23 @@ def test_holdings_belong_to_one_ledger(holdings, country, codes, facts, tmp_path
 
     assert [one.code for one in problems] == codes
     assert all(mentions(problem.message, *facts) for problem in problems)
+
+
+@pytest.mark.slow
+def test_shrinking_keeps_only_the_ledgers_and_links_that_the_failure_needs():
+    scenario = scenario_of(
+        "duration: 30 s",
+        "ledgers: {west: {offices: [EM, MT]}, east: {offices: [JP, KR]}, north: {offices: [EE, SG]}}",
+        link("hash-lock").replace("}]", "}, {id: spare, between: [west, north]}]"),
+        steps(FILED, MOVED, *motion("idle", "at: 4 s", "decision: upgrade, reopens: spare", "EE", "SG")),
+        faults(halt("west", "taken"), "{at: 2 s, for: 3 s, relay: {link: spare, what: silent}}"),
+    )
+    small = shrink(scenario, where=WorkerPool(1))
+    again, _ = parse(small.body, "small")
+
+    assert (small.check, small.shrunk_size.steps, small.shrunk_size.faults) == ("one-title", 2, 1)
+    assert ([one.name for one in again.ledgers], len(again.links)) == (["west", "east"], 1)
+    assert broken(run(again))["one-title"] == "one-title.lock"
 
 
 LOAD = "load: [{{id: work, register: {{kind: design}}, rate: 1/s, until: 15 s, {}}}]"

@@ -13,11 +13,13 @@ from ipchain.foundation.names import SECOND
 from ipchain.foundation.trace import EntryExecuted, FaultEnded, OfficeStarted, OfficeStopped
 from ipchain.node.broker import process, server
 from ipchain.scenario.driver.host import StopRun
-from ipchain.scenario.loader import parse
+from ipchain.scenario.loader import load, parse
+from ipchain.simulator.live.processes.ecosystem import ProcessEcosystem
 from ipchain.simulator.live.processes.fork_client import ForkClient, ProcessFailed
 from ipchain.simulator.live.processes.remote_office import RemoteOffice
 from ipchain.simulator.live.processes.world import ProcessWorld
 from tests.support.requirements import needs_linux
+from tests.support.simulator.conformance import STOLEN_KEYS
 
 pytestmark = pytest.mark.slow
 
@@ -125,6 +127,12 @@ def test_a_process_that_dies_fails_the_run(processes, victim, who, faults, after
 
     when(world, is_due, lambda: processes.kill(victim))
     assert_fails(world, who)
+
+
+def test_the_failure_names_the_ledger_of_the_broker(processes):
+    ecosystem = ProcessEcosystem(load(STOLEN_KEYS))
+    ecosystem.at(0, lambda _now: processes.kill("broker"))
+    assert_fails(ecosystem, f"the broker of the ledger '{list(ecosystem.worlds)[-1]}'")
 
 
 @pytest.mark.sampled_in_ci(3)

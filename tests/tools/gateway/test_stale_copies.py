@@ -109,3 +109,24 @@ def test_an_office_that_is_cut_off_marks_every_read(tmp_path, command, model):
         linked.network.kill("RU")
         assert ru.get("/rights/mark").json["freshness"]["state"] == "unknown"
         assert ru.get("/health").code == (503, "office-gone")
+
+
+@pytest.mark.sampled_in_ci(2)
+@pytest.mark.parametrize("model", ["{model: pbft, first_leader: EM}", "{model: raft, first_leader: EM}"])
+def test_an_office_behind_a_slow_link_is_unhealthy_until_it_has_caught_up(tmp_path, model):
+    slow_links = [("RU", 128_000)]
+    with open_linked_network(tmp_path, OFFICES, model, with_gateways=("EM", "RU"), slow_links=slow_links) as linked:
+        em, ru = linked.gateways.values()
+        for number in range(100):
+            name = f"mark-{number}"
+            em.file(name, "register", mark_named(name, words="x" * 20_000), wait_s=30 if number == 99 else 0)
+
+        wait_for(lambda: "lags behind" in linked.fetch_health("RU")[1])
+        freshness = wait_for(lambda: (found := ru.get("/rights/mark-99").json["freshness"])["missing_blocks"] and found)
+        assert (freshness["state"], freshness["reason"]) == ("stale", "behind")
+        assert (linked.fetch_health("RU")[0], ru.get("/health").status) == (503, 503)
+        wait_for(lambda: linked.fetch_health("EM") == (200, ""))
+
+        linked.links["RU"].heal()
+        wait_for(lambda: ru.get("/rights/mark-99?require_current=true").status == 200)
+        wait_for(lambda: linked.fetch_health("RU") == (200, ""))
