@@ -1,4 +1,4 @@
-"""Real offices and gateways on loopback, each office behind a link to the broker that a test can cut."""
+"""Real offices and gateways on loopback, each office behind a link to the broker that a test can slow down or cut."""
 
 import json
 import socket
@@ -16,9 +16,10 @@ LOOPBACK = "127.0.0.1"
 
 
 class BrokerLink:
-    """A TCP relay. During a cut, data waits as in a real network."""
+    """A TCP relay. `bits_per_s` limits each direction (0: no limit). During a cut, data waits as in a real network."""
 
     def __init__(self, broker_port):
+        self.bits_per_s = 0
         self._is_up = threading.Event()
         self._is_up.set()
         self._broker_port = broker_port
@@ -31,6 +32,7 @@ class BrokerLink:
         self._is_up.clear()
 
     def heal(self):
+        self.bits_per_s = 0
         self._is_up.set()
 
     def close(self):
@@ -53,8 +55,10 @@ class BrokerLink:
 
     def _copy(self, source, sink):
         with suppress(OSError):
-            while data := source.recv(65536):
+            while data := source.recv(2800 if self.bits_per_s else 65536):
                 self._is_up.wait()
+                if rate := self.bits_per_s:
+                    time.sleep(8 * len(data) / rate)
                 sink.sendall(data)
         self._is_up.wait()
         with suppress(OSError):
@@ -82,11 +86,17 @@ class LinkedNetwork(NamedTuple):
 
 
 @contextmanager
-def open_linked_network(folder, offices, model, *, with_gateways=None):
-    """Start the offices, and wait until those with gateways (by default all) are healthy."""
+def open_linked_network(folder, offices, model, *, with_gateways=None, slow_links=()):
+    """Start the offices, and wait until those with gateways (by default all) are healthy.
+
+    `slow_links` has pairs of an office and the bits per second of its link.
+    """
     with ExitStack() as stack:
         network = stack.enter_context(open_network(folder, offices, model))
         links = {office: stack.enter_context(closing(BrokerLink(network.broker.port))) for office in offices}
+        for office, bits_per_s in slow_links:
+            links[office].bits_per_s = bits_per_s
+
         ports = {office: stack.enter_context(ReservedPort(LOOPBACK)).number for office in offices}
         for office in offices:
             address = str(network.broker.address).replace(f":{network.broker.port}", f":{links[office].port}")
