@@ -20,7 +20,7 @@ from tests.support.wording.untranslated import english_sentences, texts
 pytestmark = pytest.mark.slow
 
 FILES = {name.rpartition("/")[2]: file for name, file in list_shipped_scenarios()}
-NAMES_IN_CI = {"tour", "licence-before-the-sale", "few-validators", "raft-and-pbft"}
+NAMES_IN_CI = {"tour", "licence-before-the-sale", "few-validators", "late-upgrade", "raft-and-pbft"}
 LEGAL_GROUPS = {"use-cases", "governance", "several-ledgers"}
 
 

@@ -75,7 +75,7 @@ def test_a_harmless_change_is_not_reported(control, model):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(3, "slow lines-1", "frames-2")
 @pytest.mark.parametrize("seed", range(3))
 @pytest.mark.parametrize("judge", [*JUDGES, *HARNESSES])
 def test_where_nothing_is_planted_no_judge_sees_anything(judge, seed):

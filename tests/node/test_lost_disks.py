@@ -50,7 +50,7 @@ async def commit_filings(schedule, office, block_count):
         await schedule.settle()
 
 
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(3, "tendermint-4-2")
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize(("model", "office_count"), NETWORKS)
 def test_too_low_a_height_replaces_no_final_block(model, office_count, seed):

@@ -112,7 +112,7 @@ OUTSIDE_SCOPE = ("divisional",)
 EVENTS_IN_CI = {
     "validation", "annual-fee", "mark-published", "mark-partly-refused", "new-name", "mark-objection", "national-phase",
     "design-lapsed", "madrid", "licence", "opposition-withdrawn", "correction", "non-use", "restoration", "security",
-    "employer",
+    "employer", "opposition", "patent-refused",
 }  # fmt: skip
 
 IN_FORCE_BY_STATE = dict.fromkeys(LIVE.split(), "yes") | dict.fromkeys((*PENDING.split(), "published"), "not-yet")

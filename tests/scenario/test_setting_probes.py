@@ -13,7 +13,14 @@ FIRST_CONTEXTS_IN_CI = {
     "lied-to", "timed", "byzantine", "compared", "faulty", "majority", "story", "tendermint",
 }  # fmt: skip
 FIRST_CONTEXTS = [pytest.param(name, marks=() if name in FIRST_CONTEXTS_IN_CI else pytest.mark.broad) for name in BASES]
-FURTHER_CONTEXTS_IN_CI = {("renewing", "second"), ("failover", "second"), ("motions", "hub"), ("quiet", "pbft")}
+FURTHER_CONTEXTS_IN_CI = {
+    ("renewing", "second"),
+    ("failover", "second"),
+    ("motions", "hub"),
+    ("quiet", "pbft"),
+    ("tuned", "tendermint"),
+    ("chambers", "second"),
+}
 FURTHER_CONTEXTS = [
     pytest.param(name, context, marks=() if (name, context) in FURTHER_CONTEXTS_IN_CI else pytest.mark.broad)
     for name, base in BASES.items()

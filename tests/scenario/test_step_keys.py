@@ -156,14 +156,14 @@ def test_every_key_of_a_step_has_a_probe():
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(3, "schema:learn.version")
+@pytest.mark.sampled_in_ci(3, "schema:learn.version", "exclusive-licences:second.part_of")
 @pytest.mark.parametrize(("name", "probe", "value"), list_probes("changes"))
 def test_a_value_changes_a_legal_answer(name, probe, value):
     assert differs(run_story(apply_probe(name, probe, value)), name, LEGAL_VIEWS)
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(6)
+@pytest.mark.sampled_in_ci(6, "theft:new-key.role")
 @pytest.mark.parametrize(("name", "probe", "value"), list_probes("shown"))
 def test_a_value_without_legal_effect_is_shown(name, probe, value):
     assert differs(run_story(apply_probe(name, probe, value)), name, OTHER_VIEWS)

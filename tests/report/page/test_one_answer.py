@@ -107,7 +107,7 @@ def read(page, selector):
 # ---- forks
 
 
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(3, "other-copy")
 @pytest.mark.parametrize("name", OWNERS_BY_COPY)
 def test_after_a_fork_every_section_names_the_owner_in_each_copy(open_report, run_once, name):
     page = open_report(name)

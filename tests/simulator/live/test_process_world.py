@@ -117,6 +117,17 @@ def test_every_office_has_the_same_blocks_on_its_disk(played):
     assert all(ledger[:shortest] == ledgers[0][:shortest] for ledger in ledgers)
 
 
+@pytest.mark.sampled_in_ci(6)
+@pytest.mark.parametrize("protocol", ["authority", "raft", "pbft", "tendermint", "hotstuff", "hub"])
+def test_a_follower_of_processes_is_not_their_leader(protocol):
+    text = f"ipchain: 1\noffices: [EM, GB, JP, US]\nconsensus: {protocol}\nduration: 5 s\n"
+    faults = "faults: [{at: 4 s, crash: follower}, {at: 4 s, crash: follower}, {at: 4 s, crash: leader}]\n"
+    world = ProcessWorld(parse(text + faults, "followers")[0])
+    world.run(lambda _now: None)
+
+    assert len({office for event in events(world, FaultBegan) for office in event.targets}) == 3
+
+
 def test_the_faults_of_the_scenario_are_real(played):
     crash, _cut, freeze, full, _clock = events(played, FaultBegan)
     stopped = [event.office for event in events(played, OfficeStopped)]

@@ -112,10 +112,10 @@ def test_an_office_that_is_cut_off_marks_every_read(tmp_path, command, model):
 
 
 @pytest.mark.sampled_in_ci(2)
-@pytest.mark.parametrize("model", ["{model: pbft, first_leader: EM}", "{model: raft, first_leader: EM}"])
+@pytest.mark.parametrize("model", ["pbft", "raft"])
 def test_an_office_behind_a_slow_link_is_unhealthy_until_it_has_caught_up(tmp_path, model):
-    slow_links = [("RU", 128_000)]
-    with open_linked_network(tmp_path, OFFICES, model, with_gateways=("EM", "RU"), slow_links=slow_links) as linked:
+    options = {"with_gateways": ("EM", "RU"), "slow_links": [("RU", 128_000)]}
+    with open_linked_network(tmp_path, OFFICES[model], f"{{model: {model}, first_leader: EM}}", **options) as linked:
         em, ru = linked.gateways.values()
         for number in range(100):
             name = f"mark-{number}"
