@@ -5,7 +5,7 @@ import pytest
 from ipchain.consensus.catalogue import MODELS, certified_by, core_factory, model_of, next_epoch_of, proves
 from ipchain.consensus.quorum import byzantine_quorum, faulty_at_most, majority, weak_certificate
 from ipchain.consensus.tendermint.messages import CommitCertificate
-from ipchain.consensus.tolerance import build_unweighted_tolerance
+from ipchain.consensus.tolerance import FaultTolerance, build_unweighted_tolerance
 from ipchain.identity.keys import IdealSignatures
 from ipchain.identity.roster import Member, Membership
 from ipchain.sentences.models import describe_fault_tolerance
@@ -37,6 +37,16 @@ def test_two_quorums_share_an_honest_member_and_one_vote_less_would_not_do():
 )
 def test_what_a_network_of_a_size_withstands_is_one_sentence(model, members, promise):
     assert describe_fault_tolerance(model, build_unweighted_tolerance(model, members)) == promise
+
+
+def test_the_first_leader_is_the_hub_among_otherwise_anonymous_validators():
+    tolerance = build_unweighted_tolerance("hub", 3, MODELS["hub"].settings(first_leader="JP"))
+
+    assert (tolerance.ranking, tolerance.indispensable_offices) == (("JP", "1", "2"), ("JP",))
+
+
+def test_no_more_validators_are_tolerated_than_there_are():
+    assert FaultTolerance(powers={"AA": 1, "AB": 1}, quorum=2, byzantine_power=5).max_byzantine == 2
 
 
 def test_the_way_to_a_decision_is_as_long_as_the_protocol_says():

@@ -14,6 +14,7 @@ from ipchain.consensus.authority.messages import (
     CatchUp,
     Decided,
     FinalityProof,
+    ForwardedTimeout,
     Header,
     SignedBlock,
     Status,
@@ -198,6 +199,19 @@ def test_what_comes_within_the_block_interval_goes_into_one_block():
     made.pass_time(2 * SECOND)
     sizes = [len(batch.entries) for batch, _ in made.places["AA"].ledger.decisions]
     assert [size for size in sizes if size] == [1, 3]
+
+
+def test_a_clock_that_is_set_back_delays_the_next_block_by_one_interval_and_no_more():
+    made = cluster(1, AuthoritySettings(block_interval_us=SECOND))
+    made.now = 100 * SECOND
+    made.file()
+    made.now = 0
+    made.file()
+
+    made.pass_time(SECOND - 1)
+    assert made.heights() == [1]
+    made.pass_time(1)
+    assert made.heights() == [2]
 
 
 def test_laps_that_end_by_themselves_hand_over_without_a_message(monkeypatch):
@@ -484,6 +498,12 @@ def test_a_learner_follows_proven_decisions_and_signs_nothing():
     assert {type(message) for _, _, message in made.in_flight} == {Decided}
 
 
+def test_a_learner_without_peers_asks_nobody_and_sets_no_timer():
+    made = Cluster(1, AuthorityLearner).start()
+
+    assert (made.places["AA"].role, made.in_flight, made.places["AA"].timers) == ("quarantined", [], {})
+
+
 def test_an_office_whose_ledger_the_others_do_not_share_stops():
     made = cluster(3)
     other = cluster(3, notary=made.notary)
@@ -588,12 +608,14 @@ def test_messages_that_make_no_sense_are_refused():
         (FinalityProof(()), refusals.UNKNOWN_KIND),
         (Status(LARGEST + 1, 0, 0, 0, asks=False), refusals.MALFORMED),
         (TurnTimeout(0, LARGEST + 1, 0, bytes(32)), refusals.MALFORMED),
+        (ForwardedTimeout("AA", TurnTimeout(0, LARGEST + 1, 0, bytes(32))), refusals.MALFORMED),
         (TurnTimeout(7, 1, 0, bytes(32)), refusals.OTHER_EPOCH),
         (CatchUp(0), refusals.MALFORMED),
         (Decided(LARGEST, batch, proof), refusals.NOT_WANTED),
     ):
+        earlier = made.reasons()
         made.give("AB", "AC", message)
-        assert made.reasons()[-1] == reason
+        assert made.reasons() == [*earlier, reason]
     made.give("AB", "ZZ", CatchUp(1))
     assert made.reasons()[-1] == refusals.STRANGER
 

@@ -4,12 +4,15 @@ from dataclasses import replace
 
 import pytest
 
-from ipchain.consensus.catalogue import proves
+from ipchain.consensus.catalogue import core_factory, proves
 from ipchain.consensus.hotstuff import refusals
+from ipchain.consensus.hotstuff.committee import EPOCH_STRIDE
 from ipchain.consensus.hotstuff.model import HOTSTUFF
 from ipchain.foundation.trace import VoteCast
+from ipchain.identity.roster import Roster
 from tests.support.consensus.hotstuff_network import MS, OFFICES, QUICK, Net
 from tests.support.consensus.hotstuff_schedule import drawn_run
+from tests.support.consensus.stepped_cluster import Cluster
 
 FIVE = OFFICES[:5]
 
@@ -98,6 +101,16 @@ def test_an_office_that_left_while_it_waited_for_a_leader_gives_no_office_up():
     net.run(3_000 * MS)
 
     assert not net.counts["Timeout"]
+
+
+def test_a_key_that_is_renewed_before_the_first_block_begins_an_epoch_with_views_of_its_own():
+    cluster = Cluster(4, core_factory(QUICK))
+    cluster.roster = Roster(cluster.roster.newest, [(0, "AB", b"new key")])
+    cluster.start().file()
+    cluster.deliver()
+
+    first_nodes = [place.ledger.decision(1)[1].nodes[0] for place in cluster.places.values()]
+    assert [(node.epoch, node.view) for node in first_nodes] == [(1, EPOCH_STRIDE + 1)] * 4
 
 
 @pytest.mark.slow

@@ -5,7 +5,8 @@ from dataclasses import replace
 import pytest
 
 from ipchain.consensus.anti_entropy import PAGE
-from ipchain.consensus.core import Send
+from ipchain.consensus.catalogue import core_factory
+from ipchain.consensus.core import Send, SetTimer
 from ipchain.consensus.hotstuff.certificates import BEFORE_ALL, beginning_of
 from ipchain.consensus.hotstuff.messages import (
     CatchUp,
@@ -16,7 +17,7 @@ from ipchain.consensus.hotstuff.messages import (
     TimeoutCertificate,
     Vote,
 )
-from ipchain.consensus.hotstuff.settings import catch_up_wait_us
+from ipchain.consensus.hotstuff.settings import CATCH_UP, catch_up_wait_us
 from tests.support.consensus.hotstuff_network import MS, OFFICES, QUICK, Net, said
 
 
@@ -144,6 +145,18 @@ def test_an_office_that_claims_more_than_it_gives_is_believed_no_longer_and_the_
     assert [receiver for *_, receiver, message in net.sent if type(message) is CatchUp] == list(net.offices[:2])
 
 
+def test_the_timer_of_an_earlier_gap_fetches_no_proposal_that_may_have_been_overtaken():
+    net = Net(4, QUICK, check_safety=False, fate=lambda *_: ())
+    net.make_core = lambda context: core_factory(QUICK)(replace(context, reordering_us=5 * MS))
+    office = net.offices[3]
+    net.start(office).give(office, net.offices[0], Status(2, 1, 0, asks=False))
+    net.now = net.places[office].timers[CATCH_UP] - MS
+    net.give(office, net.offices[0], net.certificate(1, bytes(range(32))))
+
+    assert list(net.fire(office, CATCH_UP)) == [SetTimer(CATCH_UP, 5 * MS)]
+    assert len(said(net.fire(office, CATCH_UP), CatchUp)) == 1
+
+
 def test_an_office_that_is_asked_from_a_later_view_asks_back():
     net = apart()
     net.run(100 * MS)
@@ -183,6 +196,18 @@ def test_proposals_that_overtake_one_another_turn_no_view_back():
 
     assert net.replica(3).view == 6
     assert [vote.node for vote in said(effects, Vote)] == [third.node.name]
+
+
+def test_a_certificate_that_only_a_stored_timeout_holds_survives_a_crash():
+    net = apart(2)
+    office = net.offices[3]
+    _, given_up = over_a_gap(net)
+    net.give(office, net.offices[0], given_up)
+    assert net.run(5_000 * MS, until=lambda: net.replica(3).safety.gave_up)
+    net.crash(office)
+    net.start(office)
+
+    assert (net.replica(3).view, net.replica(3).high) == (5, given_up.high)
 
 
 def test_a_leader_that_comes_back_proposes_the_same_again_as_soon_as_it_has_the_parent():

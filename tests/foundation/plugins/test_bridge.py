@@ -44,7 +44,7 @@ def test_two_of_three_offices_go_on_after_one_of_them_restarts(tmp_path):
     assert command(RUN, tmp_path)[0] == 0
 
 
-@pytest.mark.sampled_in_ci(7)
+@pytest.mark.sampled_in_ci(7, "unknown leader", "sends to itself")
 @pytest.mark.parametrize(
     ("misdeed", "cause"),
     [
@@ -59,8 +59,10 @@ def test_two_of_three_offices_go_on_after_one_of_them_restarts(tmp_path):
         ("answer(colour=1)", "unknown field `colour`"),
         ("answer(round=2**70)", "$.round"),
         ("answer(error='panic')", "failed: 'panic'"),
-        ("answer(leader='XX')", "'XX', which is no member"),
-        ("answer(effects=[{'do': 'send', 'to': 'JP', 'data': ''}])", "not another member"),
+        pytest.param("answer(leader='XX')", "'XX', which is no member", id="unknown leader"),
+        pytest.param(
+            "answer(effects=[{'do': 'send', 'to': 'JP', 'data': ''}])", "not another member", id="sends to itself"
+        ),
         ("answer(effects=[{'do': 'timer', 'name': 'a', 'after': -1}])", "$.effects[0].after"),
         ("answer(effects=[{'do': 'timer', 'name': 'a'}] * 100_001)", "length <= 100000"),
         ("answer(effects=[{'do': 'decide', 'height': 1, 'data': ''}])", "not the data of a 'propose'"),

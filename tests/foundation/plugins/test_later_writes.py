@@ -120,6 +120,13 @@ def test_a_stall_delays_each_write_and_loses_none(folder, faults, find_end):
 
 
 @pytest.mark.slow
+def test_a_second_stall_prolongs_the_writes_in_progress(folder):
+    run(folder, STALL.replace("1 min", "1500 ms"), STALL.replace("stall, at: 1 s", "second, at: 2 s"), duration="6 s")
+
+    assert {write.ended_at for write in list_writes(folder) if 1000 * MS < write.began_at < 2000 * MS} == {4000 * MS}
+
+
+@pytest.mark.slow
 def test_a_stall_ends_although_the_clock_stands_still(folder):
     run(folder, STALL, "{at: 3 s, until: 7 s, skew: {office: JP, frozen: yes}}")
 

@@ -58,6 +58,12 @@ def test_a_timer_that_lets_no_time_pass_is_stopped(tmp_path, monkeypatch):
     assert "own.py:9: no time passes" in refusal(tmp_path, "consensus: own.py:Own", PROTOCOL % "yield SetTimer('a', 0)")
 
 
+def test_endless_effects_are_stopped(tmp_path, monkeypatch):
+    monkeypatch.setattr("ipchain.consensus.plugin_core._MOST_AT_ONCE", 100)
+    said = refusal(tmp_path, "consensus: own.py:Own", PROTOCOL % "while True: yield CancelTimer('a')")
+    assert "own.py:11: one input has more than 100 effects" in said
+
+
 @pytest.mark.parametrize(
     ("lines", "code", "words"),
     [
@@ -79,6 +85,10 @@ def test_a_timer_that_lets_no_time_pass_is_stopped(tmp_path, monkeypatch):
             "no parameter 'sise'",
         ),
         ("consensus: own.py:Own", PROTOCOL.replace("def request", "def requst") % "pass", "request(self, now)"),
+        ("consensus: own.py:Own", PROTOCOL.replace("(Ping,)", "Ping") % "pass", "'messages' is a tuple of classes"),
+        ("consensus: own.py:Own", PROTOCOL.replace("(Ping,)", "(Ping, Ping)") % "pass", "classes of different names"),
+        ("consensus: own.py:Own", PROTOCOL % "self.status = 'leader'", "'status' is a property that gives CoreStatus"),
+        ("consensus: own.py:Own", PROTOCOL % "return SetTimer('a', 1)", "a list of them, not a SetTimer"),
         ("governance: own.py:own", "def own(weights):\n    return {'EM': 0.5}\n", "whole numbers"),
         ("governance: own.py:own", "def own(weights):\n    return weights['XX']\n", "own.py:2: KeyError"),
         ("network: {shape: own.py:own}", "def own(link, random): return -1\n", "own.py:1: a delay is"),
