@@ -164,7 +164,8 @@ class AuditedCore:
                 elif type(effect) is Broadcast:
                     auditor.outbox.append((None, effect.message))
                     auditor.check_message(None, effect.message)
-                elif type(effect) is CancelTimer:
+                else:
+                    assert type(effect) is CancelTimer
                     auditor.running_timers.pop(effect.timer, None)
             auditor.check_obligations(self._core.status)
         except BrokenRule as violation:

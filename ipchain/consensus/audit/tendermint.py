@@ -185,7 +185,7 @@ class TendermintAuditor(Auditor):
                 has_polka = (polka.round, polka.digest) == (vote.round, vote.digest) and self._is_valid_proof(polka)
                 is_sound = self.is_valid_batch(batch, vote.digest, self._settings.block_size)
                 require(has_polka and is_sound, "tendermint.lock-needs-a-polka")  # line 36
-            case NilPrecommitRecord():
+            case _:  # a precommit for nil
                 has_timed_out = self._has_vote_timer_expired(PREVOTE, Prevote)  # lines 34, 61
                 nil_voters = self._received[message.height].votes[Prevote, message.round, NIL]
                 has_nil_polka = self._is_quorum(nil_voters)  # line 44

@@ -39,6 +39,8 @@ def refusal(folder, lines, code, more=""):
         ("raise SystemExit(0)", "SystemExit"),
         ("yield self.context.history.decision(7)", "own.py:11"),
         ("yield Ping(1)", "is no effect"),
+        ("yield type('Mine', (SetTimer,), {})('tick', 5)", "is no effect"),
+        ("yield Observe(Ping(1))", "is no effect"),
         ("yield Broadcast('hello')", "str is not listed in 'messages'"),
         ("yield Broadcast(Ping('one'))", "does not fit the types"),
         ("yield Send('XX', Ping(1))", "not another office"),
