@@ -1,6 +1,6 @@
 """A pytest plugin that prints what each test file costs: `pytest -p tests.support.tiers.costs` (Linux only).
 
-`--durations` gives the time on the clock, which says little when five workers share two processors. This counts
+`--durations` gives the time on the clock, which says little when four workers share two processors. This counts
 processor time, with that of offices, brokers and browsers.
 """
 
