@@ -170,3 +170,10 @@ def test_a_mistake_about_settings_is_found_in_a_schedule_that_holds_without_it(m
 
     assert set(broken) & set(mutant.fires)
     assert settings_mutants.first_seed([seed]) is None
+
+
+@pytest.mark.slow
+def test_a_mutant_is_taken_out_again():
+    hunted(BY_ID["R31"], "raft", most=1, finds=1)
+
+    assert hunted(CONTROLS[0], "raft", most=2, finds=1).finds == ()

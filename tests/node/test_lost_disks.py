@@ -57,7 +57,7 @@ def test_too_low_a_height_replaces_no_final_block(model, office_count, seed):
     simulate(seed, lose_disk_and_mistype, model, office_count)
 
 
-@pytest.mark.sampled_in_ci(3)
+@pytest.mark.sampled_in_ci(3, "await_no_validator-hub-3-0")
 @pytest.mark.parametrize(
     ("plant", "model", "office_count", "seed"),
     [

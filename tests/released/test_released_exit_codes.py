@@ -2,9 +2,10 @@
 
 import pytest
 
+from ipchain.cli.app import main
 from ipchain.scenario.checking import advice
 from tests.support.released.exit_codes import read_exit_codes, run_strictly
-from tests.support.released.releases import NEWEST, RELEASED, SUFFIX, unpack
+from tests.support.released.releases import LAWS, NEWEST, RELEASED, SUFFIX, unpack
 
 EXIT_CODES = read_exit_codes()
 
@@ -42,6 +43,18 @@ def folder(tmp_path_factory):
 @pytest.mark.parametrize("name", CASES)
 def test_a_scenario_keeps_its_exit_code(folder, name):
     assert run_strictly(folder / f"{name}{SUFFIX}") == EXIT_CODES[name]
+
+
+@pytest.mark.slow
+def test_a_scenario_that_names_its_edition_keeps_its_exit_code_once_it_is_fixed(folder, tmp_path):
+    name = "cases/interests/seizure"
+    file = tmp_path / f"seizure{SUFFIX}"
+    text = (folder / f"{name}{SUFFIX}").read_text(encoding="utf-8")
+    file.write_text(f"{text}law: {LAWS[NEWEST]}\n", encoding="utf-8")
+
+    assert run_strictly(file) == 2
+    assert main(["check", "--fix", str(file)]) == 0
+    assert run_strictly(file) == EXIT_CODES[name]
 
 
 @pytest.mark.slow

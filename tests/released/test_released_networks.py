@@ -45,7 +45,7 @@ def write_consensus(model, text):
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(8)
+@pytest.mark.sampled_in_ci(8, f"{NEWEST}-pbft")
 @pytest.mark.parametrize(("release", "model"), [*((release, "pbft") for release in LAWS), ("e59e4f6", "raft")])
 def test_a_network_restarts_with_its_stored_settings_after_a_default_has_changed(release, model, tmp_path, monkeypatch):
     open_samples(release, tmp_path, monkeypatch)

@@ -178,7 +178,7 @@ def test_a_network_continues_with_the_office_that_it_has_added(command, monkeypa
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(6)
+@pytest.mark.sampled_in_ci(6, NEWEST)
 @of(*LAWS)
 def test_a_network_votes_for_the_newest_law_and_keeps_its_rights_certificates_and_blocks(command, release):
     def at(office, verb, words="", exit_code=0):

@@ -14,6 +14,9 @@ from ipchain.scenario.describing.writer import dump_resolved_yaml
 from ipchain.scenario.loader import examine
 from ipchain.scenario.loading.cells import load_all_cells
 from ipchain.scenario.loading.trees import to_scenario_text
+from ipchain.scenario.reading import merging
+from ipchain.scenario.reading.long_forms import get_group_shape, to_long_form
+from ipchain.scenario.sections.consensus import CONSENSUS
 
 pytestmark = pytest.mark.slow
 
@@ -191,3 +194,28 @@ def check_seed(seed, folder):
 @pytest.mark.parametrize("seed", [*range(12), *(pytest.param(seed, marks=pytest.mark.broad) for seed in range(12, 40))])
 def test_each_way_gives_the_file_as_edited_by_hand_and_names_what_it_drops(seed, tmp_path):
     check_seed(seed, tmp_path)
+
+
+def check_sample(folder):
+    for seed in range(12):
+        check_seed(seed, folder)
+
+
+def keep_protocol_short(node, shape, top=None):
+    return node if get_group_shape(shape) is CONSENSUS else to_long_form(node, shape, top)
+
+
+PLANTED_BUGS = {
+    "a protocol replaces its section": (merging, "to_long_form", keep_protocol_short, "another scenario"),
+    "a dropped setting is not reported": (merging.Merger, "_report_foreign_setting", lambda *_: None, "misreports"),
+    "a replaced list is not reported": (merging.Merger, "_report_replaced", lambda *_: None, "misreports"),
+}
+
+
+@pytest.mark.sampled_in_ci(3)
+@pytest.mark.parametrize("bug", PLANTED_BUGS)
+def test_the_property_catches_a_planted_bug(bug, tmp_path, monkeypatch):
+    owner, name, replacement, symptom = PLANTED_BUGS[bug]
+    monkeypatch.setattr(owner, name, replacement)
+    with pytest.raises(AssertionError, match=symptom):
+        check_sample(tmp_path)

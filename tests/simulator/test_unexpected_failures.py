@@ -160,8 +160,6 @@ BROAD_CASES = {
     "stall of a load",
     "designation of a ledger that is down",
     "sale that never crosses",
-    "vote that is still open on one of two ledgers",
-    "fork of another ledger",
 }
 
 

@@ -108,6 +108,19 @@ def test_a_planted_fault_is_found_at_once(monkeypatch, where, name, instead, inp
     assert any(told in finding["what"] for finding in seen["findings"])
 
 
+@pytest.mark.slow
+def test_a_planted_leak_is_seen(monkeypatch):
+    kept = []
+    seen_before = ReplayWindow.check_replay
+
+    def hoard(self, header, frame, **named):
+        kept.append(b"x" * 1_000_000)
+        return seen_before(self, header, frame, **named)
+
+    monkeypatch.setattr(ReplayWindow, "check_replay", hoard)
+    assert wire_fuzz.fuzz(1_100)["growth_bytes"] > wire_fuzz.MOST_GROWTH
+
+
 # ---- attacks with a right signature: a member of the consortium is hostile ----------------------
 
 ROOM = MAX_PAYLOAD_BYTES

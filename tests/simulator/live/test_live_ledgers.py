@@ -22,6 +22,7 @@ from ipchain.office.new_day import NEW_DAY
 from ipchain.scenario.driver.host import StopRun
 from ipchain.scenario.loader import load, parse
 from ipchain.simulator import transports
+from ipchain.simulator.linked_ledgers.relayer import Relayer
 from ipchain.simulator.live.processes.ecosystem import ProcessEcosystem
 from ipchain.simulator.runner import run
 from tests.support.simulator.conformance import STOLEN_KEYS, THREE_LEDGERS, both, differences, facts_of_ledgers
@@ -57,6 +58,17 @@ def test_a_new_day_note_that_depends_on_timing_is_no_difference():
 
     assert count_notes(delayed) > count_notes(on_time)
     assert facts_of_ledgers(delayed) == facts_of_ledgers(on_time)
+
+
+def test_the_comparison_with_a_simulation_notices_relayers_that_do_nothing(monkeypatch):
+    scenario = load(THREE_LEDGERS)
+    simulated = run(scenario)
+    monkeypatch.setattr(Relayer, "begin", lambda _self: None)
+
+    told = differences(simulated, run(scenario, transport="memory", speed="max"))
+
+    assert "the-licence-counts: simulated HOLDS, live NOT TESTED" in told
+    assert any(line.startswith("only simulated: ('middle', 'PacketTaken'") for line in told)
 
 
 def test_more_processes_than_a_run_may_have_are_refused_before_any_starts(monkeypatch):
