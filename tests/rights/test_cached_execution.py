@@ -127,8 +127,9 @@ def test_cached_and_independent_execution_of_a_legal_scenario_leave_equal_stores
 def test_a_cached_block_that_omits_an_index_is_caught(monkeypatch):
     merge = CachingExecutor._merge
     monkeypatch.setattr(CachingExecutor, "_merge", lambda *arguments: replace(merge(*arguments), title_changed_at={}))
+    scenario = ipchain.load_text(EIGHT_OFFICES.replace("20 / s", "8 / s"))
 
-    assert find_differences(ipchain.load_text(EIGHT_OFFICES)) == {"title_changed_at"}
+    assert find_differences(scenario) == {"title_changed_at"}
 
 
 @pytest.mark.sampled_in_ci(5)

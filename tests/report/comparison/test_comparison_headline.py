@@ -5,8 +5,10 @@ from functools import cache
 from html import unescape
 
 import pytest
+import yaml
 
 from ipchain.report.comparison.page import build_comparison_sheet, render_comparison_page
+from ipchain.scenario.files import find_scenario
 from tests.support.answers.forking_comparison import LIED_TO
 from tests.support.paths import ROOT
 from tests.support.report.comparison_story import COMPARED, print_comparison, shown
@@ -132,8 +134,28 @@ def test_a_range_names_its_high_end_if_that_fits(language):
     assert "trusts" not in headline
 
 
-def test_an_answer_for_counted_options_names_the_variants_that_decide_it():
-    sentence = gather("global-assignment").summary.answer.sentences[1].en
+def gather_part(name, **axes):
+    """Run only these variants of a shipped comparison."""
+    tree = yaml.load(find_scenario(name).raw, yaml.CBaseLoader)
+    labels = tree["compare"]["labels"]
+    tree["compare"] = {
+        "axes": axes,
+        "labels": {axis: {variant: labels[axis][variant] for variant in axes[axis]} for axis in axes},
+    }
+    del tree["expect"]
+    return shown(yaml.safe_dump(tree, sort_keys=False), (1,))
+
+
+@pytest.mark.parametrize(
+    "axes",
+    [
+        pytest.param({"steps": ["day-1", "day-11-jp", "day-13"], "trial": ["today", "forwarded"]}, id="six options"),
+        pytest.param({}, id="all options", marks=pytest.mark.broad),
+    ],
+)
+def test_an_answer_for_counted_options_names_the_variants_that_decide_it(axes):
+    page_data = gather_part("global-assignment", **axes) if axes else gather("global-assignment")
+    sentence = page_data.summary.answer.sentences[1].en
 
     for label in ("resale on day 1", "resale on day 13"):
         assert pattern("compared.including", where=wording("compared.with", variants=label)).search(sentence)
