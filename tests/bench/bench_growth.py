@@ -200,6 +200,11 @@ def loaded(name, size, folder):
 
 def seconds(name, scenario):
     gc.collect()
+    return run_and_write(name, scenario)
+
+
+def run_and_write(name, scenario):
+    """Return the seconds of processor time."""
     began = time.process_time()
     result = run(scenario)
     assert result.ok, result

@@ -7,7 +7,7 @@ import pytest
 
 from ipchain.analysis.metrics.licence_conflicts import find_licence_conflicts
 from ipchain.tools.search.fuzz.law import build_law_checkers, execute_story
-from tests.bench.bench_growth import loaded, seconds
+from tests.bench.bench_growth import loaded, run_and_write
 
 pytestmark = pytest.mark.slow
 
@@ -16,7 +16,7 @@ BOUNDED_SCANS = {"Retransmitter.end_period.<locals>.<genexpr>"}
 """An office that stays cut off retransmits its backlog, up to `MAX_RELAYED_ENTRIES`, which these sizes do not reach."""
 
 
-def count_lines(case, size, folder, execute=seconds, only=()):
+def count_lines(case, size, folder, execute=run_and_write, only=()):
     """Count the lines that each function executes, from the loaded scenario to its written folder.
 
     Tracing is slow, so `only` can name the functions that matter.
@@ -75,11 +75,11 @@ def judge_licences(_case, scenario):
         ("ended-licences", judge_licences),
         ("dated-licences", judge_licences),
         ("own-register-licences", judge_licences),
-        ("refusals", seconds),
-        ("refusals-among-changes", seconds),
-        ("partitions", seconds),
-        ("licence-steps", seconds),
-        ("refused-exclusive-licences", seconds),
+        ("refusals", run_and_write),
+        ("refusals-among-changes", run_and_write),
+        ("partitions", run_and_write),
+        ("licence-steps", run_and_write),
+        ("refused-exclusive-licences", run_and_write),
     ],
 )
 def test_no_function_is_quadratic(case, execute, tmp_path):

@@ -38,9 +38,11 @@ _OF_EVERY_VERB = {"--help", "--version", "--allow-code"}
 
 def texts_in(tree):
     """The strings of a piece of source, without docstrings."""
-    skipped = {id(node.value) for node in ast.walk(tree) if isinstance(node, ast.Expr)}
+    skipped = set()
     for node in ast.walk(tree):
-        if isinstance(node, ast.JoinedStr):
+        if isinstance(node, ast.Expr):
+            skipped.add(id(node.value))
+        elif isinstance(node, ast.JoinedStr):
             skipped |= set(map(id, node.values))
             yield "".join(one.value if isinstance(one, ast.Constant) else HOLE for one in node.values)
         elif isinstance(node, ast.Constant) and isinstance(node.value, str) and id(node) not in skipped:
@@ -130,12 +132,13 @@ def test_an_option_that_is_advised_alone_belongs_to_a_command_of_its_message_or_
     """A module without commands speaks for many, so any may have the option."""
     every, wrong = set().union(*(options for options, _ in commands().values())), set()
     for path, text in messages():
+        if "--" not in text or "var(--" in text:
+            continue
         module = ".".join(path.relative_to(PACKAGE.parent).with_suffix("").parts)
         own = set().union(*(options for options, home in commands().values() if home == module))
         beside = (command_in(found.split()) for found in _COMMAND.findall(text))
         allowed = (own or every).union(*(commands()[name][0] for name in beside if name))
-        if "var(--" not in text:
-            named = set(_OPTION.findall(_COMMAND.sub("", text)))
-            wrong |= {(path.name, one) for one in named - allowed - _OF_OTHERS}
+        named = set(_OPTION.findall(_COMMAND.sub("", text)))
+        wrong |= {(path.name, one) for one in named - allowed - _OF_OTHERS}
 
     assert sorted(wrong) == []

@@ -15,7 +15,8 @@ from ipchain.simulator.live.in_process.world import InProcessWorld
 from tests.support.cli.commands import HEALTHY, WRONG, ipchain, write
 from tests.support.released.releases import RELEASED, unpack
 
-NEEDS = "title: Three offices\nfilings: {JP: 1000, KR: 1000, GB: 1000}\n"
+NEEDS = "title: Three offices\nfilings: {JP: 3000000, KR: 3000000, GB: 3000000}\n"
+"""So many filings make the busy trials short."""
 COMPARISON = """\
 ipchain: 1
 title: Two protocols

@@ -75,12 +75,26 @@ def test_the_lock_file_names_no_registry():
     assert "://" not in LOCK
 
 
-@pytest.mark.slow
-def test_the_source_archive_has_every_file_of_the_repository(tmp_path):
-    command = (sys.executable, "-m", "build", "--sdist", "--no-isolation", "--outdir", tmp_path)
+def list_selected_files(_folder):
+    """Ask the build backend what it would archive. That spares the compression."""
+    from hatchling.builders.sdist import SdistBuilder
+
+    builder = SdistBuilder(str(ROOT))
+    build_files = builder.get_default_build_data()["force_include"].values()
+    return set(map(Path, (*build_files, *(file.distribution_path for file in builder.recurse_included_files()))))
+
+
+def list_built_files(folder):
+    command = (sys.executable, "-m", "build", "--sdist", "--no-isolation", "--outdir", folder)
     subprocess.run(command, cwd=ROOT, capture_output=True, check=True)
-    with tarfile.open(next(tmp_path.glob("*.tar.gz"))) as archive:
-        archived = {Path(*Path(name).parts[1:]) for name in archive.getnames()}
+    with tarfile.open(next(folder.glob("*.tar.gz"))) as archive:
+        return {Path(*Path(name).parts[1:]) for name in archive.getnames()}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("list_files", [list_selected_files, pytest.param(list_built_files, marks=pytest.mark.broad)])
+def test_the_source_archive_has_every_file_of_the_repository(list_files, tmp_path):
+    archived = list_files(tmp_path)
 
     expected = {path.relative_to(ROOT) for path in repository_files()}
     assert Path("examples/verify_certificate.py") in archived

@@ -4,25 +4,23 @@ Imports inside functions and for type checkers count.
 """
 
 import ast
+import re
 
 import networkx as nx
 import pytest
 
 from tests.support.repository.files import MODULES, name_of
 
-
-def statements(node):
-    """All below this node but expressions, which hold no import."""
-    for child in ast.iter_child_nodes(node):
-        if not isinstance(child, ast.expr):
-            yield child
-            yield from statements(child)
+IMPORT = re.compile(
+    r"^ *(?:lazy )?(from [\w.]+ import (?:\((?s:.*?)^ *\)|.+)|import [\w.]+(?: as \w+)?(?=$|  #))", re.MULTILINE
+)
+"""An import as ruff formats it. Parsing whole modules would take seconds."""
 
 
 def cycles(sources):
     graph = nx.DiGraph()
     for module, source in sources.items():
-        for node in statements(ast.parse(source)):
+        for node in ast.parse("\n".join(IMPORT.findall(source))).body:
             if isinstance(node, ast.Import):
                 graph.add_edges_from((module, alias.name) for alias in node.names)
             elif isinstance(node, ast.ImportFrom):
@@ -38,7 +36,7 @@ def test_the_package_has_no_import_cycle():
 
 def test_a_planted_cycle_is_found_through_every_kind_of_import():
     sources = {
-        "p.a": "from p import b",
+        "p.a": "from p import (  # two (of them)\n    b,\n    e,\n)",
         "p.b": "def late():\n    import p.c",
         "p.c": "if TYPE_CHECKING:\n    from p.a import A",
         "p.d": "from p.a import A",
