@@ -11,7 +11,7 @@ from tests.support.simulator.format_edits import KEYS
 FIRST_CONTEXTS_IN_CI = {
     "measured", "routed", "replaying", "raft", "spaced", "voting", "weighing", "chair", "calendar", "following",
     "lied-to", "timed", "byzantine", "compared", "faulty", "majority", "story", "tendermint",
-    "three-ledgers",
+    "three-ledgers", "quiet",
 }  # fmt: skip
 FIRST_CONTEXTS = [pytest.param(name, marks=() if name in FIRST_CONTEXTS_IN_CI else pytest.mark.broad) for name in BASES]
 FURTHER_CONTEXTS_IN_CI = {
