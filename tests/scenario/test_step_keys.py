@@ -156,7 +156,9 @@ def test_every_key_of_a_step_has_a_probe():
 
 
 @pytest.mark.slow
-@pytest.mark.sampled_in_ci(3, "schema:learn.version", "exclusive-licences:second.part_of")
+@pytest.mark.sampled_in_ci(
+    3, "schema:learn.version", "exclusive-licences:second.part_of", "seized:end.consent", "rule-change:motion.office"
+)
 @pytest.mark.parametrize(("name", "probe", "value"), list_probes("changes"))
 def test_a_value_changes_a_legal_answer(name, probe, value):
     assert differs(run_story(apply_probe(name, probe, value)), name, LEGAL_VIEWS)

@@ -18,7 +18,7 @@ def list_flags(case):
     return [flag.partition(":")[0] for flag in flags]
 
 
-@pytest.mark.sampled_in_ci(57, "21", "84", "392", "420", "329", "427", "518")
+@pytest.mark.sampled_in_ci(57, "20", "21", "84", "280", "392", "420", "329", "427", "518")
 @pytest.mark.parametrize("number", range(len(healthy_sweep.list_cases())))
 def test_a_healthy_network_is_quiet(number):
     judgement = healthy_sweep.judge(healthy_sweep.list_cases()[number])
